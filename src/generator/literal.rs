@@ -67,6 +67,12 @@ pub(super) fn string(
     text: &mut Vec<u32>,
     rng: &mut FuzzRng,
 ) -> TermId {
+    if !parameters.alphabet.is_empty() {
+        let length = if chance(rng, 0.5) { 1 } else { between(rng, 0, parameters.string_length) };
+        text.clear();
+        text.extend((0..length).map(|_| letter(&parameters.alphabet, rng)));
+        return terms.string(text);
+    }
     if let Some(whole) = *previous
         && parameters.related_string_probability > 0.0
         && chance(rng, parameters.related_string_probability)
@@ -97,15 +103,23 @@ pub(super) fn string(
     literal
 }
 
+/// A character of the alphabet, or any [`character`] if that is empty.
+fn letter(alphabet: &[char], rng: &mut FuzzRng) -> u32 {
+    match alphabet {
+        [] => character(rng),
+        letters => letters[below(rng, letters.len())].into(),
+    }
+}
+
 /// A random numeral.
 pub(super) fn numeral(parameters: &Parameters, terms: &mut Terms, smallest: u32, rng: &mut FuzzRng) -> TermId {
     let value = between(rng, smallest, parameters.maximum_integer.max(smallest));
     terms.numeral(u64::from(value))
 }
 
-/// Two literals of one character each, in order.
-pub(super) fn character_range(terms: &mut Terms, rng: &mut FuzzRng) -> [TermId; 2] {
-    let mut bounds = [character(rng), character(rng)];
+/// Two literals of one [`letter`] each, in order.
+pub(super) fn character_range(alphabet: &[char], terms: &mut Terms, rng: &mut FuzzRng) -> [TermId; 2] {
+    let mut bounds = [letter(alphabet, rng), letter(alphabet, rng)];
     bounds.sort_unstable();
     bounds.map(|bound| terms.string(&[bound]))
 }

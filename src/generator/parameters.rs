@@ -26,6 +26,15 @@ pub struct Parameters {
     pub maximum_arguments: u32,
     /// How many times as often as another an operator of the string theory is chosen.
     pub string_weight: u32,
+    /// How many times as often as an equation of truth values one of strings or of integers is chosen.
+    pub equation_weight: u32,
+    /// Whether `str.to_re` takes literals only: solvers give up on most regular expressions with variables.
+    pub literal_regexes: bool,
+    /// How likely an assertion is negated as a whole.
+    pub negation_probability: f64,
+    /// The only characters of string literals and ranges. Literals then have 0 to `string_length` characters, mostly
+    /// one. Empty: all printable characters.
+    pub alphabet: Vec<char>,
 }
 
 impl Default for Parameters {
@@ -50,6 +59,10 @@ impl Default for Parameters {
             more_arguments_probability: 0.1,
             maximum_arguments: 3,
             string_weight: 6,
+            equation_weight: 1,
+            literal_regexes: false,
+            negation_probability: 0.0,
+            alphabet: Vec::new(),
         }
     }
 }
@@ -70,6 +83,7 @@ impl Parameters {
             more_arguments_probability: 0.0,
             maximum_arguments: 2,
             string_weight: 1,
+            ..Parameters::default()
         }
     }
 }

@@ -161,7 +161,15 @@ impl Grammar for StringGenerator {
 
 impl Draw<'_> {
     fn root(&mut self) -> TermId {
-        self.term(BOOL, self.generator.parameters.depth.max(1))
+        let Parameters { depth, negation_probability, .. } = self.generator.parameters;
+        let root = self.term(BOOL, depth.max(1));
+        if negation_probability > 0.0
+            && chance(self.rng, negation_probability)
+            && let Some(not) = self.generator.tables[BOOL].taking(BOOL).find(|each| each.op.name() == "not")
+        {
+            return self.terms.apply(not.op, &[root], Sort::BOOL);
+        }
+        root
     }
 
     fn assertion_with_variable(&mut self) -> TermId {
@@ -221,13 +229,20 @@ impl Draw<'_> {
         }
         let mut arguments = [TermId(0); MAXIMUM_ARGUMENTS];
         match application.restriction {
+            Restriction::Free if self.generator.parameters.literal_regexes && application.op.name() == "str.to_re" => {
+                arguments[0] = self.literal(STRING);
+            }
             Restriction::Free => {
                 for (position, argument) in arguments[..count].iter_mut().enumerate() {
                     *argument = self.term(parameters[position.min(parameters.len() - 1)], depth);
                 }
             }
             Restriction::Characters => {
-                arguments[..2].copy_from_slice(&literal::character_range(self.terms, self.rng));
+                arguments[..2].copy_from_slice(&literal::character_range(
+                    &self.generator.parameters.alphabet,
+                    self.terms,
+                    self.rng,
+                ));
             }
             Restriction::Product | Restriction::Quotient => {
                 let free = if application.restriction == Restriction::Product { below(self.rng, count) } else { 0 };

@@ -5,6 +5,7 @@
 //! of all operators for Z3str3 4.8.10, 33 held `str.substr`. A configuration without it shows what it hid.
 
 mod recipe;
+mod topic;
 
 use super::layered::parameters::{Division, Parameters as LayeredParameters};
 use super::parameters::Parameters;
@@ -13,6 +14,7 @@ use crate::random::{FuzzRng, below, between, chance, pick, rng_for};
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::operator_set::OperatorSet;
 use crate::smtlib::script::Script;
+use crate::smtlib::signature::Op;
 
 /// How many configurations a swarm has. Their tables are laid out once, because that costs more than many scripts.
 const CONFIGURATIONS: u32 = 64;
@@ -24,6 +26,8 @@ const SWARMED: [&str; 3] = ["Strings", "BitVectors", "FloatingPoint"];
 const WIDTHS: [u32; 7] = [4, 8, 16, 32, 64, 128, 256];
 /// How likely a configuration keeps an operator of these.
 const KEPT: f64 = 0.5;
+/// One configuration about strings of so many has no [`topic`].
+const GENERAL_ONE_IN: u32 = 4;
 /// One script of so many is one of `StringFuzz`'s.
 const RECIPE_ONE_IN: usize = 6;
 
@@ -44,7 +48,8 @@ impl Swarm {
             let rng = &mut rng_for(seed, CONFIGURING, slot);
             match preset.and_then(|preset| layered(preset, fragment, rng)) {
                 Some(layered) => Box::new(layered) as Box<dyn Generator>,
-                None => Box::new(of_strings(fragment, rng)),
+                None if slot % GENERAL_ONE_IN == 0 => Box::new(of_strings(fragment, rng)),
+                None => Box::new(topic::configuration(fragment, rng)),
             }
         };
         let configurations = (0..CONFIGURATIONS).map(configured).collect();
@@ -107,11 +112,16 @@ fn of_strings(fragment: &Fragment, rng: &mut FuzzRng) -> StringGenerator {
 fn kept(fragment: &Fragment, rng: &mut FuzzRng) -> OperatorSet {
     let mut kept = fragment.operators.clone();
     for op in fragment.operators.iter() {
-        if SWARMED.contains(&op.signature().theory.as_str()) && !chance(rng, KEPT) {
+        if is_swarmed(op) && !chance(rng, KEPT) {
             kept.remove(op);
         }
     }
     kept
+}
+
+/// Whether a configuration may leave this operator out: it belongs to strings, bit-vectors or floating-point numbers.
+pub fn is_swarmed(op: Op) -> bool {
+    SWARMED.contains(&op.signature().theory.as_str())
 }
 
 /// A random probability, in whole hundredths.

@@ -132,7 +132,7 @@ fn sort_table(sort: Sort, missing: &[Sort], fragment: &Fragment, parameters: &Pa
             sort_table.from_string.get_or_insert(usize::from(position));
         }
         sort_table.applications.push(application);
-        let weight = weight(instance.op, overloads, parameters);
+        let weight = weight(instance, overloads, parameters);
         sort_table.wheel.extend(std::iter::repeat_n(position, weight));
     }
     sort_table
@@ -144,11 +144,15 @@ fn is_truth_value(instance: &Instance) -> bool {
 }
 
 /// An operator's share of the wheel. Its overloads divide it, so that `=` at three sorts is one choice like `not`.
-fn weight(op: Op, overloads: usize, parameters: &Parameters) -> usize {
+fn weight(instance: &Instance, overloads: usize, parameters: &Parameters) -> usize {
     // Divisible by the numbers of overloads that occur.
     const UNIT: usize = 12;
-    let of_strings = op.signature().theory.as_str() == "Strings";
-    UNIT * if of_strings { parameters.string_weight as usize } else { 1 } / overloads.max(1)
+    let factor = match instance.op.name() {
+        _ if instance.op.signature().theory.as_str() == "Strings" => parameters.string_weight,
+        "=" if instance.parameters[0] != Sort::BOOL => parameters.equation_weight,
+        _ => 1,
+    };
+    UNIT * factor as usize / overloads.max(1)
 }
 
 /// `None` if a parameter has a sort that the generator cannot make terms of.

@@ -96,7 +96,7 @@ impl ByTable {
             instance.indices.iter().filter(|indices| instance.result != Sort::REGLAN || indices.is_sorted()).collect();
         let indices = pick(build.rng, &ordered)?;
         if !signature.literal_arguments.is_empty() {
-            let bounds = literal::character_range(build.terms, build.rng);
+            let bounds = literal::character_range(&[], build.terms, build.rng);
             return build.apply(*op, indices, &bounds);
         }
         let divides = DIVISIONS.contains(&op.name());

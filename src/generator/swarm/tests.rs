@@ -101,3 +101,26 @@ fn without_strings_the_recipes_are_left_out() {
         assert_eq!(fragment.admits(&script), Ok(()));
     }
 }
+
+#[test]
+fn a_topic_has_short_words_of_two_letters_and_negated_assertions() {
+    let fragment = Fragment::standard();
+    let (mut assertions, mut negated) = (0, 0);
+    for slot in 0..20 {
+        let rng = &mut rng_for(1, CONFIGURING, slot);
+        let generator = topic::configuration(&fragment, rng);
+        let mut letters = BTreeSet::new();
+        for _ in 0..30 {
+            let text = print(&generator.generate(rng), Dialect::SmtLib26, &PrintOptions::default()).expect("spelled");
+            for literal in text.split('"').skip(1).step_by(2) {
+                assert!(literal.len() <= 3, "{text}");
+                letters.extend(literal.chars());
+            }
+            assert_eq!(text.matches("(str.to_re ").count(), text.matches("(str.to_re \"").count(), "{text}");
+            assertions += text.matches("(assert ").count();
+            negated += text.matches("(assert (not ").count();
+        }
+        assert_eq!(letters.len(), 2, "{letters:?}");
+    }
+    assert!((25..=50).contains(&(100 * negated / assertions)), "{negated} of {assertions}");
+}
