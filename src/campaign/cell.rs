@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::generator::swarm::is_swarmed;
 use crate::smtlib::script::{Command, Script};
 use crate::smtlib::signature::Op;
 use crate::smtlib::term::{Head, TermId};
@@ -9,8 +10,8 @@ use crate::smtlib::term::{Head, TermId};
 /// Scripts of one cell compete with each other, and with nobody else.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Cell {
-    /// The operators of the string theory that are applied to something with a variable in it: solvers evaluate what is
-    /// made of literals. By their numbers, which are the same in every process of a run.
+    /// The operators of strings, bit-vectors and floating-point numbers that are applied to something with a variable in it:
+    /// solvers evaluate what is made of literals. By their numbers, which are the same in every process of a run.
     culprits: BTreeSet<usize>,
     /// The binary logarithm of the complexity.
     size: u32,
@@ -19,12 +20,12 @@ pub(super) struct Cell {
 impl Cell {
     /// The cell of a script of this complexity.
     pub(super) fn of(script: &Script, complexity: u64) -> Self {
-        let culprits = symbolic_string_operators(script).into_iter().map(Op::index).collect();
+        let culprits = symbolic_operators(script).into_iter().map(Op::index).collect();
         Cell { culprits, size: complexity.max(1).ilog2() }
     }
 }
 
-fn symbolic_string_operators(script: &Script) -> Vec<Op> {
+fn symbolic_operators(script: &Script) -> Vec<Op> {
     let terms = &script.terms;
     let mut used = vec![false; terms.len()];
     terms.mark_used(script.commands.iter().flat_map(Command::terms), &mut used);
@@ -43,7 +44,7 @@ fn symbolic_string_operators(script: &Script) -> Vec<Op> {
         if let Head::Operator(op) = terms.head(term)
             && symbolic
             && used
-            && op.signature().theory.as_str() == "Strings"
+            && is_swarmed(op)
         {
             found.push(op);
         }
@@ -70,5 +71,11 @@ mod tests {
         assert_ne!(one, cell(r#"(= (str.at s 1) "a")"#, 16));
         assert_ne!(one, cell(r#"(= (str.at s 1) (str.++ "a" s))"#, 9));
         assert_eq!(cell(r#"(= n (str.len "a"))"#, 3), cell("(= n (+ n 1))", 2));
+    }
+
+    #[test]
+    fn operators_of_bit_vectors_tell_cells_apart_too() {
+        let of = |operator: &str| cell(&format!("(= ({operator} (ite (= n 0) #x1 #x2) #x3) #x0)"), 9);
+        assert_ne!(of("bvmul"), of("bvurem"));
     }
 }
