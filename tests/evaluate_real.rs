@@ -40,7 +40,7 @@ fn instrumented() -> Instrumented {
 fn evaluator(instrumented: Option<Instrumented>, fusion: Fusion) -> Evaluator {
     let trace = Some(TraceLines::Raw);
     let observe = Observe { instrumented, trace, fusion, limit: LIMIT, soft_limit: None, max_trace_lines: None };
-    Evaluator { target: solver("z3str3"), reference: solver("cvc4"), observe, limit: LIMIT, timings: 1 }
+    Evaluator { target: solver("z3str3"), reference: solver("cvc4"), observe, limit: LIMIT, timings: 1, frugal: false }
 }
 
 fn observe(evaluator: &Evaluator, assertions: &str) -> Observation {
@@ -70,6 +70,19 @@ fn a_slow_target_scores_and_its_killed_run_has_a_trace() {
     let other = quick.trace.expect("a trace");
     assert!((similarity(&other, &other) - 1.0).abs() < f64::EPSILON);
     assert!(similarity(&trace, &other) < 0.9);
+}
+
+#[test]
+fn a_frugal_evaluator_gives_up_where_the_reference_is_slow_and_loses_no_candidate() {
+    let frugal = Evaluator { frugal: true, ..evaluator(None, Fusion::Fused) };
+    let slow = observe(&frugal, SLOW);
+    assert_eq!(candidate(&slow.target, &slow.reference, LIMIT), Some(Failing::Slow));
+
+    let both_slow = observe(&Evaluator { reference: solver("z3str3"), ..frugal }, SLOW);
+    for run in [&both_slow.target, &both_slow.reference] {
+        assert!(run.answer == Answer::Timeout && !runtime::ran_out(run, LIMIT), "{run:?}");
+    }
+    assert!(both_slow.trace.is_none(), "nothing else runs");
 }
 
 #[test]

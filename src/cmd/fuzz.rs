@@ -75,8 +75,8 @@ pub struct FuzzArgs {
     /// Stop after N generations without a better mean t-score
     #[arg(long, value_name = "N", value_parser = whole::<u32>, help_heading = STOP)]
     pub stagnation: Option<u32>,
-    /// How to search. diverse: each fresh script draws its own operators, a quarter of every generation is fresh, and
-    /// the best script of each set of string operators survives. swarm: the same scripts, but the survival of default.
+    /// How to search. diverse: each fresh script draws its own operators, most of every generation is fresh, and
+    /// the best script of each set of operators survives. swarm: the same scripts, but the survival of default.
     /// default: the paper's; with --no-learn, its algorithm [default: diverse]
     #[arg(long, value_name = "VARIANT", help_heading = SEARCH)]
     pub variant: Option<Variant>,

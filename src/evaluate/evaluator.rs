@@ -16,6 +16,8 @@ use crate::solver::provision::ProvisionError;
 
 /// The part of the limit that a target has on a script that resembles what is known to be slow.
 pub const GLANCE: f64 = 0.25;
+/// The part of the limit that the reference of a frugal [`Evaluator`] has.
+const FRUGAL: f64 = 0.125;
 
 /// Why an individual could not be evaluated: our own fault, or the user's wish. What a solver does is an answer.
 #[derive(Debug, thiserror::Error)]
@@ -144,6 +146,9 @@ pub struct Evaluator {
     pub limit: Duration,
     /// How often the target is timed: 1 or more. The run of median time counts.
     pub timings: u32,
+    /// Whether the reference has only an eighth of the limit, and so has the target where the reference gives no answer. No
+    /// candidate is lost: its reference answers within a tenth of the limit.
+    pub frugal: bool,
 }
 
 impl Evaluator {
@@ -162,7 +167,9 @@ impl Evaluator {
         target_limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<Observation, EvaluateError> {
-        let reference = time(script, &self.reference, self.limit, interrupt)?;
+        let reference_limit = if self.frugal { self.limit.mul_f64(FRUGAL) } else { self.limit };
+        let reference = time(script, &self.reference, reference_limit, interrupt)?;
+        let target_limit = if reference.answer.is_solved() { target_limit } else { target_limit.min(reference_limit) };
         let (target, target_seconds) = match undecided_operator(script, &self.target) {
             Some(operator) => (refused(Answer::Unsupported(operator.to_owned())), 0.0),
             None => median(self.timings, || time(script, &self.target, target_limit, interrupt))?,

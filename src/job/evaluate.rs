@@ -239,7 +239,7 @@ fn evaluator(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<Ev
         soft_limit: Some(soft_limit).filter(|&limit| limit > 0),
         max_trace_lines: None,
     };
-    Ok(Evaluator { target, reference, observe, limit: args.limit, timings: 1 })
+    Ok(Evaluator { target, reference, observe, limit: args.limit, timings: 1, frugal: false })
 }
 
 fn row_of(file: &Path, bytes: u64, evaluated: &Evaluated, evaluator: &Evaluator) -> Row {

@@ -191,6 +191,12 @@ impl Variant {
         self.is_ours()
     }
 
+    /// Whether a script is given up early when the reference is slow on it
+    /// ([`Evaluator::frugal`](crate::evaluate::Evaluator::frugal)). NSGA-II ranks by Eq. 1, which needs both times in full.
+    pub fn is_frugal(self) -> bool {
+        self.strategy() == Strategy::Elites
+    }
+
     /// Whether it is none of the paper's.
     fn is_ours(self) -> bool {
         matches!(self, Variant::Swarm | Variant::Diverse)
@@ -199,7 +205,12 @@ impl Variant {
     /// The share of every generation after the first that is fresh scripts in place of children. None in the paper's
     /// variants.
     pub fn immigrants(self) -> f64 {
-        if self.is_ours() { 0.25 } else { 0.0 }
+        match self {
+            Variant::Swarm => 0.25,
+            // Children of a slow script mostly show its defect again, and those of a quick one are slow less often than fresh scripts.
+            Variant::Diverse => 0.75,
+            _ => 0.0,
+        }
     }
 
     /// Whether complexity is an objective.

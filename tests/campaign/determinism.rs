@@ -78,9 +78,9 @@ fn transformers_mutate_in_our_own_variants_alone() {
 }
 
 #[test]
-fn a_quarter_of_each_generation_of_our_own_variants_is_fresh_and_of_no_other() {
+fn a_part_of_each_generation_of_our_own_variants_is_fresh_and_of_no_other() {
     let folder = tempfile::tempdir().unwrap();
-    for (variant, immigrants) in [("swarm", 5), ("diverse", 5), ("default", 0)] {
+    for (variant, immigrants) in [("swarm", 5), ("diverse", 15), ("default", 0)] {
         let root = folder.path().join(variant);
         let config = config(&format!("population = 20\ngenerations = 3\nvariant = '{variant}'"));
         run(&root, &config, &Options::default()).unwrap();

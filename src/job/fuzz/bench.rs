@@ -205,7 +205,14 @@ impl Bench {
             machine: Machine::this(),
             fragment: shared_fragment(&target, &reference, logic_of(config))?,
             pool: rayon::ThreadPoolBuilder::new().num_threads(jobs).build().context("cannot start threads")?,
-            evaluator: Evaluator { target, reference, observe, limit: config.limit, timings: config.timings },
+            evaluator: Evaluator {
+                target,
+                reference,
+                observe,
+                limit: config.limit,
+                timings: config.timings,
+                frugal: config.variant.is_frugal(),
+            },
         })
     }
 
