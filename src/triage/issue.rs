@@ -98,14 +98,16 @@ impl Issue<'_> {
         format!("`{}`, for which {reference} takes {:.3} s at most", answer.name(), took.fold(0.0, f64::max))
     }
 
-    /// How it was found, and which other versions are slow.
+    /// What it was reduced from, since when it is slow, and what other versions make of it.
     fn context(&self) -> String {
         let mut text = match self.defect.members.first().map(|member| member.found.bytes) {
-            Some(bytes) if bytes > self.defect.instance.len() => {
-                format!("Found by fuzzing, and reduced from {bytes} bytes.")
-            }
-            _ => "Found by fuzzing.".to_owned(),
+            Some(bytes) if bytes > self.defect.instance.len() => format!("Reduced from {bytes} bytes."),
+            _ => "No smaller script was found that shows this.".to_owned(),
         };
+        if let Some(Regression { last_good: Some(good), first_bad, .. }) = self.regression() {
+            let _ =
+                write!(text, " Regression range: {good} answers, {first_bad} is the next version tried that is slow.");
+        }
         let others: Vec<_> =
             self.asked().map(|(name, cell)| format!("{name} {} ({:.2} s)", cell.result, cell.seconds)).collect();
         if !others.is_empty() {
@@ -142,9 +144,13 @@ impl Issue<'_> {
             .collect();
         older.sort_by(|(a, _), (b, _)| a.cmp(b));
         let last_good = older.iter().rfind(|(_, cell)| cell.verdict == Verdict::Answers);
+        let mut after = older.iter().filter(|(version, _)| last_good.is_none_or(|(good, _)| version > good));
+        let first_bad = after.find(|(_, cell)| cell.verdict == Verdict::Slow).map(|(version, _)| version);
+        let first_bad = first_bad.or(target.version.as_ref())?.to_string();
         let asked: Vec<_> = older.iter().map(|(version, _)| version.as_str()).collect();
         (!asked.is_empty()).then(|| Regression {
             last_good: last_good.map(|(version, cell)| format!("{} ({:.2} s)", version.as_str(), cell.seconds)),
+            first_bad,
             asked: asked.join(", "),
         })
     }
@@ -162,6 +168,8 @@ impl Issue<'_> {
 struct Regression {
     /// The newest that answers, and how soon.
     last_good: Option<String>,
+    /// The oldest after it that is slow: the target's, if no other is.
+    first_bad: String,
     /// All that were asked.
     asked: String,
 }
@@ -256,5 +264,13 @@ mod tests {
         let always = issue("z3@5.4.1", "z3", Some(&matrix(&[("z3@4.12.2", None), ("z3@4.8.5", None)])));
         assert!(always.contains("No, this has always been slow"), "{always}");
         assert!(always.contains("none of 4.8.5, 4.12.2"), "{always}");
+        assert!(!always.contains("Regression range"), "{always}");
+    }
+
+    #[test]
+    fn a_regression_range_begins_at_the_last_version_that_answers() {
+        let versions = matrix(&[("cvc5@1.0.3", None), ("cvc5@1.3.4", Some(0.1))]);
+        let text = issue("cvc5@1.4.2", "cvc5", Some(&versions));
+        assert!(text.contains("Regression range: 1.3.4 (0.10 s) answers, 1.4.2 is the next"), "{text}");
     }
 }

@@ -129,7 +129,7 @@ mod tests {
 
         ### Additional Context
 
-        Found by fuzzing, and reduced from 443 bytes. Other solvers and versions, one run each: z3@4.12.2 timeout (5.00 s), z3@4.8.5 unsat (0.20 s), cvc5@1.4.2 unsat (0.01 s), z3@6.0 unsat (0.10 s).
+        Reduced from 443 bytes. Regression range: 4.8.5 (0.20 s) answers, 4.12.2 is the next version tried that is slow. Other solvers and versions, one run each: z3@4.12.2 timeout (5.00 s), z3@4.8.5 unsat (0.20 s), cvc5@1.4.2 unsat (0.01 s), z3@6.0 unsat (0.10 s).
         "#);
     }
 
@@ -151,7 +151,7 @@ mod tests {
 
         Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s at most
 
-        Found by fuzzing, and reduced from 443 bytes.
+        Reduced from 443 bytes.
 
         **Command line arguments**: `cv instance.smt2`
         **cvc5 version/commit**: 1.4.2
@@ -181,7 +181,7 @@ mod tests {
 
         Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s at most
 
-        Found by fuzzing, and reduced from 443 bytes.
+        Reduced from 443 bytes.
         "#);
     }
 }
