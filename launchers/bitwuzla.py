@@ -1,48 +1,9 @@
 # Bitwuzla's command on top of its Python library: reads one script with the library's own parser, as `bitwuzla` does.
 #
-# Setup puts it into `bin/` of the unpacked wheel, below a first line that starts Python without site packages. It differs
-# from the command in one thing: what is wrong is said as SMT-LIB has it, `(error "…")` on standard output, so that it
-# stands behind the answers that came before it. Whatever is imported here costs time in every run.
-import posix
-import sys
+# It differs from the command in one thing: what is wrong is said as SMT-LIB has it, `(error "…")` on standard output, so
+# that it stands behind the answers that came before it.
 
-import _signal
-
-# Python's own ways with signals would hide how the solver ends.
-for number in (_signal.SIGINT, _signal.SIGPIPE, _signal.SIGXFSZ):
-    _signal.signal(number, _signal.SIG_DFL)
-
-
-def say(text, descriptor=1):
-    """Writes at once: the library's own output is flushed after each command."""
-    data = text.encode(errors="surrogateescape")
-    while data:
-        data = data[posix.write(descriptor, data):]
-
-
-def end(code):
-    """Ends as the command does, without tearing down what is still in memory."""
-    posix._exit(code)
-
-
-def fail(message):
-    say('(error "' + message.replace('"', '""') + '")\n')
-    end(1)
-
-
-def fall(message):
-    """What no handler of the command's would have caught."""
-    say(message + "\n", 2)
-    posix.abort()
-
-
-sys.path.insert(0, __file__.rpartition("/")[0] + "/..")
-try:
-    import bitwuzla
-except ImportError as error:
-    say("bitwuzla: expected a wheel for the Python that starts it, " + sys.executable + ": " + str(error)
-        + "; remove the folder " + sys.path[0] + " and run setup again\n", 2)
-    end(1)
+bitwuzla = library("bitwuzla")
 
 # Options of the command itself; 1: with a value. All others are the library's.
 OWN = {"--print-model": 0, "--parse-only": 0, "--bv-output-format": 1, "--time-limit": 1, "--lang": 1}
@@ -132,15 +93,9 @@ def main():
     parser.parse(file, "--parse-only" in own)
 
 
-try:
-    main()
-except bitwuzla.BitwuzlaException as error:
+def message_of(error):
     message = str(error)
-    if message.startswith("invalid call"):
-        message = message.partition("', ")[2] or message
-    fail(message)
-except MemoryError:
-    fall("terminate called after throwing an instance of 'std::bad_alloc'")
-except BaseException as error:
-    fall(f"terminate called after throwing an exception: {type(error).__name__}: {error}")
-end(0)
+    return message.partition("', ")[2] or message if message.startswith("invalid call") else message
+
+
+run(main, bitwuzla.BitwuzlaException, message_of)

@@ -12,7 +12,7 @@ program=${CARGO_TARGET_DIR:-target}/debug/mulstringfuzz
 # The solvers are built while the tests are compiled: both have phases that leave a core idle.
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
-{ "$program" setup && "$program" setup z3str3-libgcov; } >"$log" 2>&1 &
+{ "$program" setup && "$program" setup z3str3-libgcov boolector-gcov; } >"$log" 2>&1 &
 setup=$!
 trap 'kill "$setup" 2>/dev/null || true; rm -f "$log"' EXIT
 cargo test --locked --no-run

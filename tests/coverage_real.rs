@@ -52,38 +52,16 @@ fn run(solver: &Solver, map: &CoverageMap, text: &str, limits: &Limits) -> (Answ
     (answer, channel.collect(map).expect("counters"))
 }
 
-#[test]
-fn a_real_run_counts_as_in_gcov_whatever_ended_it() {
-    if compiler().is_none() {
-        return;
-    }
-    let all = std::env::var_os("MULSTRINGFUZZ_COMPARE_ALL").is_some();
-    let instrumented = built("z3str3-gcov");
+/// Asserts that lines, functions and branches of each run are gcov's, those of system headers too if `all`. Returns the answers.
+fn compared_with_gcov(instrumented: &Solver, runs: Vec<(String, Limits)>, all: bool) -> Vec<Answer> {
     let notes = instrumented.notes().expect("it is instrumented");
     let filter = if all { SourceFilter::All } else { SourceFilter::Own };
     let map = CoverageMap::load_or_build_with(&notes, &map_folder(), filter).expect("a sound build");
     let flow = FlowMap::load_or_build(&notes, &map_folder(), &map).expect("a sound build");
 
-    let at_limit = Limits::cpu(LIMIT);
-    // Stopped by the guard on elapsed time, long before the limit of CPU time.
-    let killed = Limits { wall_seconds: 0.2, ..Limits::cpu(AMPLE) };
-    let per_kind = if all { 4 } else { 1 };
-    let mut runs: Vec<(String, Limits)> = Vec::new();
-    for number in 0..per_kind {
-        let character = char::from(b'a' + number);
-        runs.push((slow(character), at_limit));
-        runs.push((slow(character), killed));
-        runs.push((crashing(20_000 + 1000 * usize::from(number)), Limits::cpu(AMPLE)));
-    }
-    if all {
-        let [target, reference] = ["z3str3", "cvc4"].map(solver);
-        let scripts = random_scripts(&target, &reference);
-        runs.extend(scripts.take(18).map(|script| (text(&script, &instrumented), Limits::cpu(1.0))));
-    }
-
     let mut kinds = Vec::new();
     for (text, limits) in runs {
-        let (answer, counters) = run(&instrumented, &map, &text, &limits);
+        let (answer, counters) = run(instrumented, &map, &text, &limits);
         let data = tempfile::tempdir().expect("a scratch folder");
         write_data_folder(&counters, &map, &notes, data.path()).expect("writable");
         let mut gcov = gcov_table_of(data.path());
@@ -102,6 +80,67 @@ fn a_real_run_counts_as_in_gcov_whatever_ended_it() {
         assert_same_flow(&map, &flow, &notes, &coverage, &gcov);
         kinds.push(answer);
     }
+    kinds
+}
+
+/// Boolector, which is built in a minute, or the solvers that `MULSTRINGFUZZ_COMPARE_SOLVERS` names.
+#[test]
+fn other_solvers_that_setup_builds_count_as_in_gcov() {
+    if compiler().is_none() {
+        return;
+    }
+    let factors = |width: u32, product: u64| {
+        let variable = |name| {
+            format!(
+                "(declare-fun {name} () (_ BitVec {width}))\n(assert (bvult (_ bv1 {width}) {name}))\n\
+                 (assert (bvult {name} (_ bv{} {width})))\n",
+                1_u64 << (width / 2)
+            )
+        };
+        let (x, y) = (variable("x"), variable("y"));
+        format!("(set-logic QF_BV)\n{x}{y}(assert (= (bvmul x y) (_ bv{product} {width})))\n(check-sat)\n")
+    };
+    let names = std::env::var("MULSTRINGFUZZ_COMPARE_SOLVERS").unwrap_or_else(|_| "boolector-gcov".to_owned());
+    for name in names.split_whitespace() {
+        let runs = vec![
+            (factors(8, 35), Limits::cpu(AMPLE)),
+            (factors(8, 37), Limits::cpu(AMPLE)),
+            (factors(64, (1 << 61) - 1), Limits::cpu(LIMIT)),
+        ];
+        eprintln!("{name}");
+        assert_eq!(
+            compared_with_gcov(&built(name), runs, false),
+            [Answer::Sat, Answer::Unsat, Answer::Timeout],
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn a_real_run_counts_as_in_gcov_whatever_ended_it() {
+    if compiler().is_none() {
+        return;
+    }
+    let all = std::env::var_os("MULSTRINGFUZZ_COMPARE_ALL").is_some();
+    let instrumented = built("z3str3-gcov");
+    let at_limit = Limits::cpu(LIMIT);
+    // Stopped by the guard on elapsed time, long before the limit of CPU time.
+    let killed = Limits { wall_seconds: 0.2, ..Limits::cpu(AMPLE) };
+    let per_kind = if all { 4 } else { 1 };
+    let mut runs: Vec<(String, Limits)> = Vec::new();
+    for number in 0..per_kind {
+        let character = char::from(b'a' + number);
+        runs.push((slow(character), at_limit));
+        runs.push((slow(character), killed));
+        runs.push((crashing(20_000 + 1000 * usize::from(number)), Limits::cpu(AMPLE)));
+    }
+    if all {
+        let [target, reference] = ["z3str3", "cvc4"].map(solver);
+        let scripts = random_scripts(&target, &reference);
+        runs.extend(scripts.take(18).map(|script| (text(&script, &instrumented), Limits::cpu(1.0))));
+    }
+
+    let kinds = compared_with_gcov(&instrumented, runs, all);
     let count = |kind: fn(&Answer) -> bool| kinds.iter().filter(|answer| kind(answer)).count();
     assert_eq!(count(|answer| matches!(answer, Answer::Crash(_))), usize::from(per_kind), "{kinds:?}");
     assert!(count(|answer| *answer == Answer::Timeout) >= 2 * usize::from(per_kind), "{kinds:?}");

@@ -2,7 +2,9 @@
 
 mod installed;
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use installed::{cache, solver};
 use mulstringfuzz::semantics::evaluate::Evaluator;
@@ -10,15 +12,21 @@ use mulstringfuzz::semantics::model::read;
 use mulstringfuzz::semantics::value::Value;
 use mulstringfuzz::smtlib::dialect::Dialect;
 use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
+use mulstringfuzz::smtlib::script::Script;
+use mulstringfuzz::smtlib::signature::table;
+use mulstringfuzz::smtlib::sort::Sort;
+use mulstringfuzz::smtlib::symbol::Symbol;
+use mulstringfuzz::smtlib::term::Head;
 use mulstringfuzz::solver::answer::{Answer, check_sat_answers};
+use mulstringfuzz::solver::fragments::readable_fragment;
 use mulstringfuzz::solver::installed::{RunOptions, Solver};
-use mulstringfuzz::solver::process::{Exit, Interrupt, Limits, Run, Stopped};
+use mulstringfuzz::solver::process::{self, Command, Exit, Interrupt, Limits, Run, Signal, Stopped};
 use mulstringfuzz::solver::profile::Profiles;
 use mulstringfuzz::solver::provision::{Setup, probe, provide};
 
 /// Generous: these scripts take hundredths of a second on an idle machine.
 const CPU_SECONDS: f64 = 30.0;
-const LAUNCHED: [&str; 3] = ["bitwuzla", "boolector", "cvc5@1.4.2"];
+const LAUNCHED: [&str; 4] = ["bitwuzla", "boolector", "cvc5@1.4.2", "cvc5@1.1.2"];
 
 /// Everything that a session does, but for errors. Only the first question has a value of `x` in each model.
 const SESSION: &str = "(set-option :produce-models true)\n(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8))\n\
@@ -73,6 +81,7 @@ fn options_are_taken_as_the_commands_take_them() {
         ("bitwuzla", "--rewrite-level=0 --bv-solver prop -s 3 --time-limit 9000"),
         ("boolector", "--rewrite-level=0 --sat-engine cadical -s 3 --no-var-subst -x --time 9"),
         ("cvc5@1.4.2", "--simplification=none --bv-solver bitblast --no-bv-eager-eval --seed 3 --tlimit=9000 -i"),
+        ("cvc5@1.1.2", "--simplification=none --bv-solver bitblast --no-bv-to-bool --seed 3 --tlimit=9000 -i"),
     ];
     for (name, options) in taken {
         let (answer, run) = run(&with_options(name, options), script, RunOptions::default());
@@ -115,17 +124,124 @@ fn models_of_arrays_and_functions_are_read_and_hold() {
     }
 }
 
+/// A multiplication to turn round, for minutes.
+const ENDLESS: &str = "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 64))\n(declare-fun y () (_ BitVec 64))\n\
+    (assert (= (bvmul x y) #x70e5a4b1c3d2f697))\n(assert (bvult #x0000000000000001 x))\n\
+    (assert (bvult x #x00000000ffffffff))\n(assert (bvult #x0000000000000001 y))\n(assert (bvult y #x00000000ffffffff))\n\
+    (check-sat)\n";
+
 #[test]
-fn a_run_ends_at_its_limit() {
-    // A multiplication to turn round, for minutes.
-    let script = "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 64))\n(declare-fun y () (_ BitVec 64))\n\
-        (assert (= (bvmul x y) #x70e5a4b1c3d2f697))\n(assert (bvult #x0000000000000001 x))\n\
-        (assert (bvult x #x00000000ffffffff))\n(assert (bvult #x0000000000000001 y))\n(assert (bvult y #x00000000ffffffff))\n\
-        (check-sat)\n";
+fn a_run_ends_at_its_limits_and_when_it_is_interrupted() {
+    let ample = Limits::cpu(CPU_SECONDS);
     for name in LAUNCHED {
-        let (answer, run) = solver(name).solve(script, &Limits::cpu(0.5), &Interrupt::new()).expect("the solver runs");
-        assert_eq!((answer, run.stopped), (Answer::Timeout, Some(Stopped::Cpu)), "{name}");
+        let solver = solver(name);
+        let end = |limits: Limits, interrupt: &Interrupt| {
+            let (answer, run) = solver.solve(ENDLESS, &limits, interrupt).expect("the solver runs");
+            (answer, run.stopped)
+        };
+        let nobody = Interrupt::new();
+        assert_eq!(end(Limits::cpu(0.5), &nobody), (Answer::Timeout, Some(Stopped::Cpu)), "{name}");
+        assert_eq!(
+            end(Limits { wall_seconds: 0.2, ..ample }, &nobody),
+            (Answer::Timeout, Some(Stopped::Wall)),
+            "{name}"
+        );
+        let soon = Instant::now() + Duration::from_millis(200);
+        let interrupted = nobody.until(Some(soon), |halt| end(ample, halt));
+        assert_eq!(interrupted, (Answer::Interrupted, Some(Stopped::Interrupted)), "{name}");
     }
+}
+
+#[test]
+fn a_run_out_of_memory_is_told_from_a_crash() {
+    let script = "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8000))\n(declare-fun y () (_ BitVec 8000))\n\
+        (assert (= (bvmul x y) (bvnot (bvudiv x y))))\n(assert (bvult (bvmul x x) (bvmul y y)))\n(check-sat)\n";
+    let limits = Limits { memory_bytes: 250_000_000, ..Limits::cpu(CPU_SECONDS) };
+    for name in LAUNCHED {
+        let (answer, run) = solver(name).solve(script, &limits, &Interrupt::new()).expect("the solver runs");
+        assert_eq!(answer, Answer::MemoryOut, "{name}: {}{}", run.stdout_text(), run.stderr_text());
+    }
+}
+
+#[test]
+fn a_signal_ends_a_launcher_as_it_ends_a_command() {
+    let file = tempfile::Builder::new().suffix(".smt2").tempfile().expect("a file");
+    std::fs::write(&file, ENDLESS).expect("room");
+    for name in LAUNCHED {
+        let solver = solver(name);
+        for signal in [Signal::SIGTERM, Signal::SIGINT, Signal::SIGSEGV] {
+            let mut command = Command::new(&solver.executable).arg(file.path());
+            command.graceful = Some((signal, Duration::from_secs(60)));
+            let run = process::run(command, &Limits::cpu(0.3), &Interrupt::new()).expect("the solver runs");
+            assert_eq!(run.exit, Exit::Signal(signal as i32), "{name}: {}", run.stderr_text());
+        }
+    }
+}
+
+/// For each operator of the signature table, by its name and number of indices, a script that applies it to literals.
+fn one_script_for_each_operator() -> BTreeMap<String, Script> {
+    let (bit, bits) = (Sort::bit_vec(1), Sort::bit_vec(4));
+    let values = [
+        (Sort::BOOL, "true"),
+        (bits, "#x3"),
+        (bit, "#b1"),
+        (Sort::bit_vec(8), "#x05"),
+        (Sort::array(bits, bits), "a"),
+        (Sort::INT, "2"),
+        (Sort::REAL, "2.0"),
+        (Sort::STRING, "\"a\""),
+        (Sort::REGLAN, "re.allchar"),
+        (Sort::named(Symbol::new("RoundingMode")), "RNE"),
+        (Sort::new(Symbol::new("FloatingPoint"), &[8, 24], &[]), "(_ +zero 8 24)"),
+        (Sort::new(Symbol::new("Seq"), &[], &[Sort::INT]), "(seq.unit 2)"),
+    ];
+    let sorts = values.map(|(sort, _)| sort);
+    let value = |sort: &Sort| values.iter().find(|(own, _)| own == sort).map(|(_, value)| *value);
+    let mut scripts = BTreeMap::new();
+    for instance in sorts.iter().flat_map(|&sort| table().instances(sort, &sorts)) {
+        let Some(arguments) = instance.parameters.iter().map(value).collect::<Option<Vec<_>>>() else { continue };
+        let indices: Vec<String> = instance.indices.last().into_iter().flatten().map(u32::to_string).collect();
+        let name = instance.op.name();
+        let head = if indices.is_empty() { name.to_owned() } else { format!("(_ {name} {})", indices.join(" ")) };
+        let term = if arguments.is_empty() { head } else { format!("({head} {})", arguments.join(" ")) };
+        let atom = if instance.result == Sort::REGLAN {
+            format!("(str.in_re \"a\" {term})")
+        } else {
+            format!("(= {term} {term})")
+        };
+        let text =
+            format!("(set-logic ALL)(declare-fun a () (Array (_ BitVec 4) (_ BitVec 4)))(assert {atom})(check-sat)");
+        // The few that need their sort spelled out are not tried.
+        if let Ok(script) = parse(&text, name, &ParseOptions { dialect: Some(Dialect::SmtLib26) }) {
+            scripts.entry(format!("{name}/{}", indices.len())).or_insert(script);
+        }
+    }
+    scripts
+}
+
+#[test]
+fn every_operator_that_a_profile_admits_is_read() {
+    let scripts = one_script_for_each_operator();
+    let mut refused = Vec::new();
+    for name in LAUNCHED.into_iter().chain(["cvc5@1.0.9", "z3@5.4.1"]) {
+        let solver = solver(name);
+        let fragment = readable_fragment(&[&solver.profile]).expect("known names");
+        let has = |script: &Script, term| match script.terms.head(term) {
+            Head::Operator(op) => fragment.operators.contains(op),
+            _ => true,
+        };
+        let admitted = scripts.iter().filter(|(_, it)| it.terms.subterms(it.assertions()).all(|term| has(it, term)));
+        let admitted: Vec<_> = admitted.collect();
+        eprintln!("{name}: {} of {} operators", admitted.len(), scripts.len());
+        assert!(admitted.len() > 40, "{name}");
+        for (operator, script) in admitted {
+            let (answer, _) = run(&solver, &installed::text(script, &solver), RunOptions::default());
+            if matches!(answer, Answer::Rejected(_) | Answer::Crash(_)) {
+                refused.push(format!("{name} {operator}: {answer}"));
+            }
+        }
+    }
+    assert!(refused.is_empty(), "{}", refused.join("\n"));
 }
 
 #[test]
@@ -133,6 +249,6 @@ fn a_package_without_a_c_interface_is_said_to_be_one() {
     let (profiles, cache, interrupt) = (Profiles::built_in(), cache(), Interrupt::new());
     let setup =
         Setup { profiles: &profiles, cache: &cache, progress: Arc::new(|_| {}), interrupt: &interrupt, jobs: 1 };
-    let error = provide(&"cvc5@1.1.2".parse().expect("a name"), &setup).expect_err("no command").to_string();
+    let error = provide(&"cvc5@1.0.7".parse().expect("a name"), &setup).expect_err("no command").to_string();
     assert!(error.contains("neither the command cvc5 nor the C interface"), "{error}");
 }

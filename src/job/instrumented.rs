@@ -21,7 +21,11 @@ fn instrumented_twin(target: &Solver, profiles: &Profiles, cache: &Cache) -> any
     if twin.is_path() || profiles.get(&twin).is_err() {
         return Ok(None);
     }
-    Ok(Some(find(&twin, profiles, cache)?))
+    match find(&twin, profiles, cache) {
+        // The lines of another version are not the target's, unless the user says so.
+        Err(ProvisionError::OneVersion { .. }) => Ok(None),
+        found => Ok(Some(found?)),
+    }
 }
 
 /// The same, or why there is none and what to do about it.

@@ -12,7 +12,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 pub use known::{ProfileError, Profiles};
-pub use source::{Launcher, Source};
+pub use source::{Launcher, Recipe, Source};
 pub use spec::{SolverSpec, SpecError, Version};
 
 use crate::smtlib::dialect::Dialect;

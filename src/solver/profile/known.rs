@@ -195,10 +195,13 @@ mod tests {
             names,
             [
                 "bitwuzla",
+                "bitwuzla-gcov",
                 "boolector",
+                "boolector-gcov",
                 "cvc4",
                 "cvc5",
                 "yices",
+                "yices-gcov",
                 "z3",
                 "z3-gcov",
                 "z3seq",

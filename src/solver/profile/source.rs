@@ -32,6 +32,11 @@ pub enum Source {
         /// The package's version.
         release: String,
     },
+    /// Built by us, instrumented for coverage, from the source that a crate carries.
+    Crate {
+        /// Which solver.
+        recipe: Recipe,
+    },
     /// An executable of the user's.
     Path {
         /// Where it is; a bare name is looked up along `PATH`, other relative paths start at the profile file's folder.
@@ -60,4 +65,29 @@ pub enum Launcher {
     Boolector,
     /// cvc5's C libraries.
     Cvc5,
+    /// cvc5's Python library, in packages without the C interface.
+    Cvc5Python,
+}
+
+/// A makefile of ours (`gcov-tools/recipes/`) that builds one version of a solver with coverage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Recipe {
+    /// Bitwuzla, from `bitwuzla-sys`.
+    Bitwuzla,
+    /// Boolector, from `boolector-sys`.
+    Boolector,
+    /// Yices, from `yices2-sys`.
+    Yices,
+}
+
+impl Recipe {
+    /// The solver's version in the crate.
+    pub fn version(self) -> &'static str {
+        match self {
+            Recipe::Bitwuzla => "0.8.0",
+            Recipe::Boolector => "3.2.2",
+            Recipe::Yices => "2.6.4",
+        }
+    }
 }

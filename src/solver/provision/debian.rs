@@ -30,7 +30,7 @@ pub(super) fn provide(
     if !folder.is_dir() {
         (setup.progress)(Step::Stage(&format!("downloading {}", packages.join(", "))));
         let unpacked = setup.cache.temporary()?;
-        download_and_unpack(setup, packages, version, unpacked.path())?;
+        download_and_unpack(setup, packages, unpacked.path())?;
         setup.cache.make("packages")?;
         move_into_place(unpacked, &folder)?;
     }
@@ -43,14 +43,10 @@ fn machine_wide(profile: &Profile) -> Option<record::Installed> {
     record::probe(profile, &find_program(name).ok()?, Vec::new()).ok()
 }
 
-fn download_and_unpack(
-    setup: &Setup<'_>,
-    packages: &[String],
-    version: &Version,
-    folder: &Path,
-) -> Result<(), ProvisionError> {
+/// Downloads the packages, and unpacks them all into `folder`.
+pub(super) fn download_and_unpack(setup: &Setup<'_>, packages: &[String], folder: &Path) -> Result<(), ProvisionError> {
     let purpose =
-        format!("download {} {version} (if apt-get has no lists of packages yet, run: apt-get update)", packages[0]);
+        format!("download {} (if apt-get has no lists of packages yet, run: apt-get update)", packages.join(", "));
     let apt = tool::find("apt-get", &purpose)?;
     let dpkg = tool::find("dpkg-deb", &purpose)?;
     let downloads = setup.cache.temporary()?;

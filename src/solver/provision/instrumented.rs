@@ -16,7 +16,6 @@ mod makefile;
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -99,7 +98,7 @@ pub(super) fn provide(
     profile: &Profile,
 ) -> Result<(), ProvisionError> {
     let purpose = format!("build {package} {release} with coverage");
-    let compiler = compiler(setup, &purpose)?;
+    let compiler = tool::compiler(setup, &purpose)?;
     for program in ["make", "ar", "python3"] {
         tool::find(program, &purpose)?;
     }
@@ -128,12 +127,6 @@ pub(super) fn provide(
         build.save()?;
     }
     Ok(())
-}
-
-/// The compiler's first line about itself.
-fn compiler(setup: &Setup<'_>, purpose: &str) -> Result<String, ProvisionError> {
-    let run = tool::succeed(Command::new(tool::find("g++", purpose)?).arg("--version"), purpose, setup.interrupt)?;
-    Ok(run.stdout_text().lines().next().unwrap_or_default().to_owned())
 }
 
 impl Build {
@@ -226,25 +219,7 @@ impl Build {
             }
             Generator::CMake => inputs.iter().filter(|input| !self.work().join(input).exists()).count(),
         };
-        (setup.progress)(Step::Stage(&format!("compiling {planned} objects with {} compilers at once", setup.jobs)));
-        let progress = Arc::clone(&setup.progress);
-        let (mut line, mut done) = (Vec::new(), 0);
-        let mut building = command().arg(format!("--jobs={}", setup.jobs));
-        building.observer = Some(Box::new(move |bytes| {
-            for &byte in bytes {
-                if byte != b'\n' {
-                    line.push(byte);
-                    continue;
-                }
-                let text = String::from_utf8_lossy(&line);
-                if let Some(name) = generator.compiled(&text) {
-                    done += 1;
-                    progress(Step::Object { done, total: planned.max(done), name });
-                }
-                line.clear();
-            }
-        }));
-        tool::succeed(building, purpose, setup.interrupt).map(drop)
+        tool::compile(setup, command(), purpose, planned, move |line| generator.compiled(line))
     }
 
     /// The objects and archives of the `z3` executable, in the order in which they are linked.

@@ -22,6 +22,8 @@ const FOLDER: &str = "bin";
 const FIRST_LINE_BYTES: usize = 255;
 /// Starts Python without what a run does not need: site packages, the user's variables, the script's folder.
 const PYTHON_FLAGS: &str = "-IS";
+/// What stands before every launcher in Python.
+const PYTHON_PRELUDE: &str = include_str!("../../../launchers/prelude.py");
 /// The libraries are found by the launcher's own place, those that they need as well (which `RUNPATH` would not do), and
 /// what those need is none of the linker's business. From here on the compiler tells by a file's name what it is.
 const LINK_FLAGS: [&str; 5] =
@@ -48,6 +50,7 @@ struct CLauncher {
 fn recipe(launcher: Launcher) -> (&'static str, Recipe) {
     match launcher {
         Launcher::Bitwuzla => ("bitwuzla", Recipe::Python(include_str!("../../../launchers/bitwuzla.py"))),
+        Launcher::Cvc5Python => ("cvc5", Recipe::Python(include_str!("../../../launchers/cvc5.py"))),
         Launcher::Boolector => {
             let text = include_str!("../../../launchers/boolector.c");
             let source = CSource { name: "boolector.c", text, headers: &[] };
@@ -66,7 +69,7 @@ fn recipe(launcher: Launcher) -> (&'static str, Recipe) {
 /// All that decides what is installed.
 fn hash(recipe: &Recipe) -> String {
     match recipe {
-        Recipe::Python(text) => hash_text(&format!("{PYTHON_FLAGS}\n{text}")),
+        Recipe::Python(text) => hash_text(&format!("{PYTHON_FLAGS}\n{PYTHON_PRELUDE}\n{text}")),
         Recipe::C(launcher) => hash_text(&format!("{LINK_FLAGS:?}\n{}", launcher.source.whole_text())),
     }
 }
@@ -108,7 +111,7 @@ pub(super) fn install(setup: &Setup<'_>, folder: &Path, launcher: Launcher) -> R
     let new = launcher.with_extension("new");
     match &recipe {
         Recipe::Python(text) => {
-            let script = format!("{}\n{text}", first_line(setup, name)?);
+            let script = format!("{}\n{PYTHON_PRELUDE}\n\n{text}", first_line(setup, name)?);
             fs::write(&new, script).map_err(|source| ProvisionError::files(&new, source))?;
         }
         Recipe::C(c) => c.compile(setup, folder, name, &new)?,

@@ -132,7 +132,12 @@ pub(super) fn download(
 }
 
 /// Compares a file's hash with the pinned one, or the one that was seen first, which is remembered.
-fn check_hash(setup: &Setup<'_>, file: &str, pinned: Option<&str>, actual: &str) -> Result<(), ProvisionError> {
+pub(super) fn check_hash(
+    setup: &Setup<'_>,
+    file: &str,
+    pinned: Option<&str>,
+    actual: &str,
+) -> Result<(), ProvisionError> {
     let store = setup.cache.folder().join("hashes.json");
     let _lock = setup.cache.lock("hashes", setup)?;
     let text = fs::read_to_string(&store).unwrap_or_default();

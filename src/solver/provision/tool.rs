@@ -1,8 +1,9 @@
 //! Runs the programs that a setup needs, with errors that say what to install or what went wrong.
 
 use std::path::PathBuf;
+use std::sync::Arc;
 
-use super::ProvisionError;
+use super::{ProvisionError, Setup, Step};
 use crate::solver::process::{Command, Exit, Interrupt, Limits, Run, Stopped, find_program, run};
 
 /// Seconds after which a tool is taken to hang: above any build on a slow machine.
@@ -58,4 +59,39 @@ pub(super) fn succeed(command: Command, purpose: &str, interrupt: &Interrupt) ->
         });
     }
     Err(ProvisionError::ToolFailed { purpose: purpose.to_owned(), exit, output })
+}
+
+/// The compiler's first line about itself.
+pub(super) fn compiler(setup: &Setup<'_>, purpose: &str) -> Result<String, ProvisionError> {
+    let run = succeed(Command::new(find("g++", purpose)?).arg("--version"), purpose, setup.interrupt)?;
+    Ok(run.stdout_text().lines().next().unwrap_or_default().to_owned())
+}
+
+/// Runs `make` on all jobs, and reports each of the `planned` objects: `compiled` finds its name in a line that is printed.
+pub(super) fn compile(
+    setup: &Setup<'_>,
+    make: Command,
+    purpose: &str,
+    planned: usize,
+    compiled: impl Fn(&str) -> Option<&str> + Send + 'static,
+) -> Result<(), ProvisionError> {
+    (setup.progress)(Step::Stage(&format!("compiling {planned} objects, {} at a time", setup.jobs)));
+    let progress = Arc::clone(&setup.progress);
+    let (mut line, mut done) = (Vec::new(), 0);
+    let mut building = make.arg(format!("--jobs={}", setup.jobs));
+    building.observer = Some(Box::new(move |bytes| {
+        for &byte in bytes {
+            if byte != b'\n' {
+                line.push(byte);
+                continue;
+            }
+            let text = String::from_utf8_lossy(&line);
+            if let Some(name) = compiled(&text) {
+                done += 1;
+                progress(Step::Object { done, total: planned.max(done), name });
+            }
+            line.clear();
+        }
+    }));
+    succeed(building, purpose, setup.interrupt).map(drop)
 }
