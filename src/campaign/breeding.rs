@@ -147,7 +147,10 @@ fn crossed_and_mutated(setup: &Setup<'_>, state: &State, generation: u32) -> Vec
     let children = config.population - immigrants(config);
     let count = children as usize;
     let chosen = if config.variant.strategy() == Strategy::Elites {
-        let fruitless: Vec<u32> = population.iter().map(|member| member.fruitless).collect();
+        // A run that learns has no use for children of a candidate: the slow ones nearly always show its defect again.
+        let is_spent = |member: &Member| config.learn && member.known.is_slow(config.limit);
+        let fruitless: Vec<u32> =
+            population.iter().map(|member| if is_spent(member) { u32::MAX } else { member.fruitless }).collect();
         elites::parents(&fruitless, count, &mut rng)
     } else if generation == 1 {
         let ranks: Vec<usize> = population.iter().map(|member| member.rank).collect();

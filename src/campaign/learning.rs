@@ -123,6 +123,14 @@ impl Knowledge {
         self.patterns.iter().any(|pattern| pattern.occurs(script))
     }
 
+    /// How many reasons there are to expect a known defect in a script: patterns that it has up to literals, widths and
+    /// indices, and cores of which it has all operators. The latter count for defects without a pattern, too.
+    fn resemblances(&self, script: &Script) -> usize {
+        let operators = script.telling_operators();
+        let cores = self.distinct.iter().filter(|each| each.core.telling_operators().is_subset(&operators));
+        cores.count() + self.patterns.iter().filter(|pattern| pattern.is_resembled_in(script)).count()
+    }
+
     /// Whether a known pattern occurs in the candidate of this number, as far as anybody looked.
     pub(super) fn explains(&self, number: u32) -> bool {
         self.explained.contains(&number)
@@ -251,7 +259,7 @@ impl Campaign<'_> {
         let next = self.state.next_generation();
         let mut scripts = std::mem::take(&mut self.state.knowledge.unexplained);
         // By the number of the individual: candidates are numbered in the order in which their evaluations ended.
-        let mut found: BTreeMap<(bool, u64, u32), u32> = BTreeMap::new();
+        let mut found: BTreeMap<(usize, u64, u32), u32> = BTreeMap::new();
         for record in self.recorder.defects().all() {
             let Knowledge { studied, explained, .. } = &self.state.knowledge;
             // A generation that was begun before the run was killed has its candidates already.
@@ -273,9 +281,7 @@ impl Campaign<'_> {
                 self.state.knowledge.explained.insert(record.number);
                 continue;
             }
-            // What differs from something known in its literals, widths and indices alone is most likely the same.
-            let resembles = self.state.knowledge.patterns.iter().any(|pattern| pattern.is_resembled_in(&script));
-            found.insert((resembles, complexity(&script), record.id), record.number);
+            found.insert((self.state.knowledge.resemblances(&script), complexity(&script), record.id), record.number);
             self.state.knowledge.unexplained.insert(record.number, script);
         }
         let Some(((_, _, id), number)) = found.into_iter().next() else { return Ok(None) };
@@ -305,5 +311,12 @@ mod tests {
         assert_eq!(learn(6, "(str.prefixof \"bc\" (str.from_int b))", None), [vec![4], vec![5, 6]]);
         let wide = "(define-fun wide ((s String) (n Int) (m Int)) String (str.substr s (! n :not-literal) m))";
         assert_eq!(learn(7, "(str.contains (str.substr \"a\" b b) a)", Some(wide)), [[5, 6], [4, 7]]);
+
+        let resemblances = |atom: &str| {
+            let text = format!("(declare-fun a () String)(assert {atom})");
+            knowledge.resemblances(&parser::parse(&text, "test", &ParseOptions::default()).expect("a script"))
+        };
+        assert_eq!(resemblances("(str.prefixof (str.from_int (str.len a)) a)"), 1, "a core without a pattern");
+        assert_eq!(resemblances("(str.suffixof (str.from_int (str.len a)) a)"), 0);
     }
 }

@@ -10,6 +10,9 @@ use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{Head, TermId, Terms};
 
+/// How many arguments of a long equation are tried as the sides of a pattern: all pairs of them are.
+const MOST_SIDES: usize = 4;
+
 /// What may stand at a place of a pattern.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Place {
@@ -73,7 +76,7 @@ pub struct Neutralised {
 
 impl Pattern {
     /// Whether `term` is an instance of `part` of the pattern, with these terms at its places, and those that this adds; what
-    /// it adds is of no use if it is none.
+    /// it adds is of no use if it is none. Where the part is an equation, its two sides may be any two of the term's.
     pub(super) fn binds(
         &self,
         part: TermId,
@@ -82,9 +85,34 @@ impl Pattern {
         numbers: Numbers,
         found: &mut Bindings,
     ) -> bool {
+        let head = self.terms.head(part);
+        let is_equation = matches!(head, Head::Operator(op) if matches!(op.name(), "=" | "distinct"));
+        let (true, &[left, right]) = (is_equation && head == terms.head(term), self.terms.arguments(part)) else {
+            return self.binds_all(vec![(part, term)], terms, numbers, found);
+        };
+        let sides = || terms.arguments(term).iter().copied().take(MOST_SIDES).enumerate();
+        for (first, one) in sides() {
+            for (_, other) in sides().filter(|(second, _)| *second != first) {
+                let mut tried = found.clone();
+                if self.binds_all(vec![(left, one), (right, other)], terms, numbers, &mut tried) {
+                    *found = tried;
+                    return true;
+                }
+            }
+        }
+        false
+    }
+
+    /// Whether each term is an instance of the part of the pattern that it is paired with, argument by argument.
+    fn binds_all(
+        &self,
+        mut stack: Vec<(TermId, TermId)>,
+        terms: &Terms,
+        numbers: Numbers,
+        found: &mut Bindings,
+    ) -> bool {
         let is_free = numbers == Numbers::Any;
         // A pattern is as deep as a reduced core, a few applications; its depth bounds the loop, not the script's.
-        let mut stack = vec![(part, term)];
         while let Some((ours, theirs)) = stack.pop() {
             let (wanted, given) = (self.terms.parts(ours), terms.parts(theirs));
             let is_of_sort = wanted.sort == given.sort
@@ -221,6 +249,15 @@ mod tests {
         assert!(!occurs("(assert (= a (str.substr a 2 b)))"), "a literal");
         assert!(!occurs("(assert (= a (str.at a b)))"));
         assert!(!occurs("(assert (forall ((i Int)) (= a (str.substr a i 1))))"), "it would need the bound variable");
+    }
+
+    #[test]
+    fn an_equation_occurs_whichever_way_round_it_is_written() {
+        let twice = pattern("(define-fun twice ((s String)) Bool (= (str.to_int (str.++ s s)) 1))");
+        let occurs =
+            |atom: &str| twice.occurs(&script(&format!("(assert {})", atom.replace('T', "(str.to_int (str.++ a a))"))));
+        assert!(occurs("(= T 1)") && occurs("(= 1 T)") && occurs("(= b 1 T)"));
+        assert!(!occurs("(= T 2)") && !occurs("(distinct 1 T)") && !occurs("(= T T)"));
     }
 
     #[test]

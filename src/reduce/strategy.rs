@@ -84,6 +84,7 @@ impl Search<'_> {
         loop {
             let before = self.size();
             self.simplify_terms()?;
+            self.flatten_concatenations()?;
             self.simplify_operators()?;
             self.shrink_literals()?;
             self.drop_letters()?;
