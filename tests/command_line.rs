@@ -532,7 +532,7 @@ fn triage_never_mixes_its_result_with_what_is_there() {
     assert_one_clear_line(&stderr, &["--confirm-limit 500ms is below --limit 1s"]);
     let (code, stderr) = triage(&other, &folder.path().join("new"), &[]);
     assert_eq!(code, 2, "{stderr}");
-    assert_one_clear_line(&stderr, &["no scripts to triage in", text(&other), "no file in them is named .smt2"]);
+    assert_one_clear_line(&stderr, &["no scripts to triage in", text(&other), "found no .smt2 files"]);
     assert_eq!(fs::read_dir(&input).expect("the folder").count(), 1, "nothing is left behind");
 }
 

@@ -159,6 +159,7 @@ fn a_defect_is_confirmed_with_a_model_that_holds() {
 /// Arguments of the verb for `files`, with the paper's pair, JSON and all else as by default.
 fn arguments(files: Vec<PathBuf>) -> EvaluateArgs {
     EvaluateArgs {
+        seed: None,
         files,
         target: "z3str3".parse().expect("a name"),
         reference: "cvc4".parse().expect("a name"),

@@ -83,6 +83,7 @@ fn the_lines_of_all_functions_make_the_lines_of_the_run() {
 /// Arguments of the verb with little time for each run.
 fn arguments(file: PathBuf, target: &str) -> ExplainArgs {
     ExplainArgs {
+        seed: None,
         file,
         target: target.parse().expect("a name"),
         reference: "cvc4".parse().expect("a name"),

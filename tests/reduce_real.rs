@@ -175,10 +175,11 @@ fn versions_are_compared_and_findings_become_few_defects() {
     let args = TriageArgs {
         inputs: vec![raw.clone()],
         out: out.clone(),
-        target: "z3str3".parse().expect("a solver"),
-        reference: "cvc4".parse().expect("a solver"),
+        target: None,
+        reference: None,
+        seed: None,
         also: vec!["z3@5.4.1".parse().expect("a solver")],
-        limit: LIMIT,
+        limit: Some(LIMIT),
         confirm_limit: Some(LIMIT),
         budget: None,
         known: Vec::new(),
@@ -205,6 +206,7 @@ fn versions_are_compared_and_findings_become_few_defects() {
     assert_eq!(fs::read_to_string(out.join("clusters/001/reduced.smt2")).expect("an instance"), instance);
 
     let args = MatrixArgs {
+        seed: None,
         defects: vec![out.clone(), raw.join("quick.smt2")],
         solvers: ["z3str3@4.8.10", "z3@5.4.1"].map(|name| name.parse().expect("a solver")).to_vec(),
         answers: false,

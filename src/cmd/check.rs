@@ -1,14 +1,17 @@
 //! `check FILE…`: parses and sort-checks scripts; silent on success.
 
 use std::io::{IsTerminal as _, Write};
+use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 
 use crate::console::say;
 use crate::exit::AlreadyReported;
 use crate::job::input::{load_theories, read};
 use crate::job::instances::scripts_at;
+use crate::number::positive;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::parser::{ParseError, ParseOptions, parse_all};
+use rayon::prelude::*;
 use serde::Serialize;
 
 /// What `--help` prints below the options.
@@ -33,6 +36,9 @@ pub struct Args {
     /// Stop reading a script after this many errors
     #[arg(long, default_value_t = 20, value_name = "N")]
     max_errors: usize,
+    /// Scripts of a folder to check at once
+    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>)]
+    jobs: NonZeroUsize,
     /// Print the result of every file as JSON, on standard output
     #[arg(long)]
     json: bool,
@@ -68,7 +74,11 @@ pub fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
     let mut checked = Vec::with_capacity(args.files.len());
     for path in &args.files {
         match scripts_at(path) {
-            Ok(files) if files.is_empty() => checked.push(unread(path, "no file in it is named .smt2".to_owned())),
+            Ok(files) if files.is_empty() => checked.push(unread(path, "it contains no .smt2 files".to_owned())),
+            Ok(files) if args.jobs.get() > 1 => {
+                let pool = rayon::ThreadPoolBuilder::new().num_threads(args.jobs.get()).build()?;
+                pool.install(|| checked.par_extend(files.par_iter().map(|file| check(file, args))));
+            }
             Ok(files) => checked.extend(files.iter().map(|file| check(file, args))),
             Err(error) => checked.push(unread(path, format!("{error:#}"))),
         }

@@ -1,11 +1,12 @@
 //! `convert --dialect D FILE`: prints a script in another dialect.
 
 use std::io::Write;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 
-use crate::job::destination::write_one;
+use super::closing::close;
+use crate::job::destination::{for_each_script, write_one};
 use crate::job::input::{load_theories, read};
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::parser::{ParseOptions, parse_lenient};
@@ -22,7 +23,7 @@ Examples:
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// The script; - is standard input
+    /// A script, or a folder of scripts; - is standard input
     #[arg(value_name = "FILE")]
     file: PathBuf,
     /// The dialect to print: smtlib-2.0, smtlib-2.5 or smtlib-2.6
@@ -34,7 +35,7 @@ pub struct Args {
     /// Further operators, in the syntax of the built-in theory files
     #[arg(long, value_name = "FILE")]
     theory: Vec<PathBuf>,
-    /// Write to this file instead of standard output
+    /// Write to this file instead of standard output; for a folder of scripts, to this new folder
     #[arg(long, short, value_name = "FILE")]
     out: Option<PathBuf>,
 }
@@ -45,10 +46,16 @@ pub struct Args {
 /// A file that cannot be read or written, text that is no SMT-LIB, or what the dialect cannot spell.
 pub fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
     load_theories(&args.theory)?;
-    let name = args.file.display().to_string();
-    let script = parse_lenient(&read(&args.file)?, &name, &ParseOptions { dialect: args.from })?;
+    for_each_script(&args.file, args.out.as_deref(), |file, out| convert(args, file, out, output))?;
+    args.out.iter().for_each(|out| close([out.clone()], &["check", &out.to_string_lossy()]));
+    Ok(())
+}
+
+fn convert(args: &Args, file: &Path, out: Option<&Path>, output: &mut dyn Write) -> anyhow::Result<()> {
+    let name = file.display().to_string();
+    let script = parse_lenient(&read(file)?, &name, &ParseOptions { dialect: args.from })?;
     let printed = print(&script, args.dialect, &PrintOptions::default()).with_context(|| name)?;
-    match &args.out {
+    match out {
         Some(out) => Ok(write_one(out, &printed)?),
         None => output.write_all(printed.as_bytes()).context("cannot write the script"),
     }

@@ -32,43 +32,46 @@ pub struct EvaluateArgs {
     #[arg(value_name = "FILE", required = true)]
     pub files: Vec<PathBuf>,
     /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME"
-    #[arg(long, value_name = "SOLVER", default_value = "z3str3")]
+    #[arg(long, value_name = "SOLVER", default_value = "z3str3", help_heading = "Solvers")]
     pub target: SolverSpec,
     /// The solver that it is compared with
-    #[arg(long, value_name = "SOLVER", default_value = "cvc4")]
+    #[arg(long, value_name = "SOLVER", default_value = "cvc4", help_heading = "Solvers")]
     pub reference: SolverSpec,
     /// The instrumented build of the target [default: NAME-gcov at the target's version]
-    #[arg(long, value_name = "SOLVER", conflicts_with = "no_coverage")]
+    #[arg(long, value_name = "SOLVER", conflicts_with = "no_coverage", help_heading = "Solvers")]
     pub instrumented: Option<SolverSpec>,
     /// CPU time of the target and of the reference
-    #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration)]
+    #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration, help_heading = "Limits")]
     pub limit: Duration,
     /// CPU time of the run that yields coverage and trace [default: the limit]
-    #[arg(long, value_name = "TIME", value_parser = parse_duration)]
+    #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = "Limits")]
     pub observe_limit: Option<Duration>,
     /// The target's own, repeatable limit of that run, in its own units (Z3: rlimit); 0 for none [default: what it
     /// usually reaches within --observe-limit]
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", help_heading = "Limits")]
     pub observe_soft_limit: Option<u64>,
     /// Run each FILE once more, without a trace, and write its .gcda files to DIR/NAME, with links to their .gcno
     /// files, for gcov, lcov and gcovr
-    #[arg(long, value_name = "DIR", conflicts_with = "no_coverage")]
+    #[arg(long, value_name = "DIR", conflicts_with = "no_coverage", help_heading = "Output")]
     pub gcda: Option<PathBuf>,
     /// Run each FILE once more, without a trace, and print how many of the target's lines, functions and branches all
     /// of them cover together (with --json, as the last object of the array)
-    #[arg(long, conflicts_with = "no_coverage")]
+    #[arg(long, conflicts_with = "no_coverage", help_heading = "Output")]
     pub totals: bool,
     /// Do not measure coverage; no instrumented solver is needed
     #[arg(long)]
     pub no_coverage: bool,
     /// Scripts to evaluate at once
-    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>)]
+    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = "Limits")]
     pub jobs: NonZeroUsize,
+    /// The random seed of the target [default: its own]
+    #[arg(long, value_name = "N", help_heading = "Solvers")]
+    pub seed: Option<u32>,
     /// A file of further solver profiles
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = "Solvers")]
     pub profiles: Option<PathBuf>,
     /// Print the result as JSON: one array, one object per file
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     pub json: bool,
 }
 
@@ -76,7 +79,7 @@ impl EvaluateArgs {
     fn request(&self) -> EvaluateRequest {
         EvaluateRequest {
             files: self.files.clone(),
-            target: self.target.clone(),
+            target: self.target.seeded(self.seed),
             reference: self.reference.clone(),
             instrumented: self.instrumented.clone(),
             limit: self.limit,

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 
+use super::closing::close;
 use crate::config::parse_duration;
 use crate::job::explain::{self as job, ExplainRequest};
 use crate::number::positive;
@@ -28,41 +29,44 @@ pub struct ExplainArgs {
     #[arg(value_name = "FILE")]
     pub file: PathBuf,
     /// The solver that is slow: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME"
-    #[arg(long, value_name = "SOLVER", default_value = "z3str3")]
+    #[arg(long, value_name = "SOLVER", default_value = "z3str3", help_heading = "Solvers")]
     pub target: SolverSpec,
     /// The solver that is fast
-    #[arg(long, value_name = "SOLVER", default_value = "cvc4")]
+    #[arg(long, value_name = "SOLVER", default_value = "cvc4", help_heading = "Solvers")]
     pub reference: SolverSpec,
     /// A similar script that is fast for the target; its counts are the baseline [default: none]
     #[arg(long, value_name = "FILE")]
     pub against: Option<PathBuf>,
     /// The instrumented build of the target [default: NAME-gcov at the target's version, if it is installed]
-    #[arg(long, value_name = "SOLVER")]
+    #[arg(long, value_name = "SOLVER", help_heading = "Solvers")]
     pub instrumented: Option<SolverSpec>,
     /// CPU time of each run on FILE and on its scaled copies
-    #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration)]
+    #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration, help_heading = "Limits")]
     pub limit: Duration,
     /// CPU time of each run that counts lines
-    #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration)]
+    #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration, help_heading = "Limits")]
     pub observe_limit: Duration,
     /// The target's own limit of those runs, in its own units (Z3: rlimit), which makes counts repeatable; 0 for none,
     /// because such a limit may end the run before the time is spent
-    #[arg(long, value_name = "N", default_value_t = 0)]
+    #[arg(long, value_name = "N", default_value_t = 0, help_heading = "Limits")]
     pub observe_soft_limit: u64,
     /// CPU time of all runs on scaled copies together
-    #[arg(long, value_name = "TIME", default_value = "60s", value_parser = parse_duration)]
+    #[arg(long, value_name = "TIME", default_value = "60s", value_parser = parse_duration, help_heading = "Limits")]
     pub budget: Duration,
     /// Dimensions to measure at once
-    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>)]
+    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = "Limits")]
     pub jobs: NonZeroUsize,
+    /// The random seed of the target [default: its own]
+    #[arg(long, value_name = "N", help_heading = "Solvers")]
+    pub seed: Option<u32>,
     /// A file of further solver profiles
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = "Solvers")]
     pub profiles: Option<PathBuf>,
-    /// Write growth.svg and growth.csv to this folder
-    #[arg(long, short, value_name = "DIR")]
+    /// Write explanation.md, growth.svg and growth.csv to this folder
+    #[arg(long, short, value_name = "DIR", help_heading = "Output")]
     pub out: Option<PathBuf>,
     /// Print the result as JSON instead of Markdown
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     pub json: bool,
 }
 
@@ -70,7 +74,7 @@ impl ExplainArgs {
     fn request(&self) -> ExplainRequest {
         ExplainRequest {
             file: self.file.clone(),
-            target: self.target.clone(),
+            target: self.target.seeded(self.seed),
             reference: self.reference.clone(),
             against: self.against.clone(),
             instrumented: self.instrumented.clone(),
@@ -92,5 +96,20 @@ impl ExplainArgs {
 pub fn run(args: &ExplainArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
     let explanation = job::run(&args.request(), interrupt)?;
     let printed = if args.json { serde_json::to_string_pretty(&explanation)? + "\n" } else { explanation.markdown() };
-    output.write_all(printed.as_bytes()).context("cannot write the result")
+    output.write_all(printed.as_bytes()).context("cannot write the result")?;
+    if let Some(out) = &args.out {
+        let (target, reference) = (args.target.to_string(), args.reference.to_string());
+        let next = [
+            "triage",
+            &args.file.to_string_lossy(),
+            "--target",
+            &target,
+            "--reference",
+            &reference,
+            "--out",
+            "triaged",
+        ];
+        close([job::EXPLANATION, "growth.svg"].map(|name| out.join(name)), &next);
+    }
+    Ok(())
 }

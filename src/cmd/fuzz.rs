@@ -18,6 +18,7 @@ use crate::job::fuzz::{self as job, Afterwards, Asked, Course};
 use crate::job::patterns::patterns_at;
 use crate::number::{positive, whole};
 use crate::search::Variant;
+use crate::solver::likeness;
 use crate::solver::process::Interrupt;
 use crate::trace::TraceLines;
 
@@ -50,6 +51,9 @@ pub struct FuzzArgs {
     /// z3str3]
     #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
     pub target: Option<String>,
+    /// The known solver that an executable target is like, NAME or NAME@VERSION [default: what its --version says]
+    #[arg(long, value_name = "NAME", requires = "target", help_heading = SOLVERS)]
+    pub like: Option<String>,
     /// The solver that its times are compared with [default: cvc4]
     #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
     pub reference: Option<String>,
@@ -59,8 +63,8 @@ pub struct FuzzArgs {
     /// A file that describes further solvers
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
     pub profiles: Option<PathBuf>,
-    /// Stop after this wall time, such as 10m or 24h. It covers search, confirmation, triage and hunt, which end at
-    /// most half of it, and at most 40 s, later [default: until Ctrl-C]
+    /// Stop after this wall time, such as 10m or 24h. It covers search, confirmation, triage and hunt. A run may
+    /// overrun it by half, but by no more than 40 s [default: until Ctrl-C]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
     pub budget: Option<Duration>,
     /// Stop once the solver runs that the variant needs have used this CPU time, however busy the machine is
@@ -83,7 +87,7 @@ pub struct FuzzArgs {
     /// What fresh scripts are about; the logic follows from it [default: strings]
     #[arg(long, value_name = "NAME", value_parser = clap::builder::PossibleValuesParser::new(generator::names()), help_heading = SEARCH)]
     pub generator: Option<String>,
-    /// Start with the scripts of this folder
+    /// Start with this script, or with those below this folder; - is standard input
     #[arg(long, short = 'i', value_name = "DIR", help_heading = SEARCH)]
     pub seeds: Option<PathBuf>,
     /// What is known already: a file of patterns, or an earlier run or triage; may be repeated
@@ -183,7 +187,10 @@ impl FuzzArgs {
         let mut settings = Settings {
             learn: self.no_learn.then_some(false),
             known: (!known.is_empty()).then_some(known),
-            target: self.target.clone(),
+            target: self.target.as_ref().map(|target| match &self.like {
+                Some(known) => format!("{target} {}", likeness::option(known)),
+                None => target.clone(),
+            }),
             reference: self.reference.clone(),
             instrumented: self.instrumented.clone(),
             variant: self.variant,

@@ -3,6 +3,7 @@
 mod layered;
 
 use super::batch::{BatchArgs, unknown};
+use super::closing::close_scripts;
 use crate::generator::parameters::probability;
 use crate::generator::stringfuzz::{Concats, Equality, Lengths, Overlaps, RandomAst, RandomText, Recipe, Regex};
 use crate::generator::{Layered, Parameters, StringGenerator, Swarm};
@@ -112,6 +113,12 @@ impl StringsArgs {
 /// An unknown kind, parameters that do not fit together, a folder that is not empty (all the user's fault), or scripts
 /// that cannot be written ([`OutputError`](crate::job::destination::OutputError) inside).
 pub fn run(args: &Args) -> anyhow::Result<()> {
+    write_all(args)?;
+    args.batch.batch().out.iter().for_each(|out| close_scripts(out));
+    Ok(())
+}
+
+fn write_all(args: &Args) -> anyhow::Result<()> {
     let (batch, dialect) = (args.batch.batch(), args.dialect);
     let recipe: &dyn Recipe = match &args.kind {
         Kind::Unknown(words) => return Err(unknown::<Kind>("kind", "kinds", words)),

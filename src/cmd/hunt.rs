@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 
+use super::closing::close;
 use crate::config::parse_duration;
 use crate::console::say;
 use crate::exit::{SolverUnusable, Status};
@@ -225,6 +226,16 @@ pub fn run(args: &HuntArgs, interrupt: &Interrupt, output: &mut dyn Write) -> an
     }
     if let Some(why) = outcome.tally.nothing_compared().filter(|_| !is_interrupted) {
         return Err(SolverUnusable(why).into());
+    }
+    if !is_interrupted {
+        let out = hunted.out.to_string_lossy();
+        let pages = outcome.defects.iter().map(|defect| format!("findings/{:03}/finding.md", defect.number));
+        let next: &[&str] = if outcome.defects.is_empty() {
+            &["status", &out]
+        } else {
+            &["matrix", &out, "--answers", "--solver", "z3", "--solver", "cvc5"]
+        };
+        close(pages.chain(["hunt.json".to_owned()]).map(|name| hunted.out.join(name)), next);
     }
     Ok(match outcome.defects.is_empty() {
         _ if is_interrupted => Status::Interrupted,

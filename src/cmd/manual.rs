@@ -7,7 +7,9 @@ use std::path::PathBuf;
 use anyhow::Context;
 use clap::Command;
 
+use crate::console::progress;
 use crate::exit::NotWritten;
+use crate::shell::quote;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
@@ -32,5 +34,7 @@ pub fn run(args: &Args, command: &Command, output: &mut dyn Write) -> anyhow::Re
     let Args { folder } = args;
     let written = fs::create_dir_all(folder).and_then(|()| clap_mangen::generate_to(command.clone(), folder));
     written.map_err(|source| NotWritten { path: folder.clone(), source })?;
-    writeln!(output, "{}", folder.display()).context("cannot write the result")
+    writeln!(output, "{}", folder.display()).context("cannot write the result")?;
+    progress!("next: man -l {}", quote(&folder.join("mulstringfuzz.1").to_string_lossy()));
+    Ok(())
 }

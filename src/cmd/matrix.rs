@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 
+use super::closing::close;
 use crate::config::parse_duration;
 use crate::exit::Status;
 use crate::job::matrix::{self as job, MatrixRequest};
@@ -31,28 +32,31 @@ pub struct MatrixArgs {
     #[arg(value_name = "DEFECT", required = true)]
     pub defects: Vec<PathBuf>,
     /// A solver: "NAME OPTION…", "NAME@VERSION OPTION…", or the path of an executable; repeat it, from old to new
-    #[arg(long = "solver", value_name = "SOLVER", required = true)]
+    #[arg(long = "solver", value_name = "SOLVER", required = true, help_heading = "Solvers")]
     pub solvers: Vec<SolverSpec>,
     /// Judge answers and models, as `hunt` does, instead of times: a solver is bad if it is wrong or crashes. A
     /// finding's assignment.smt2 shows that its script is satisfiable
     #[arg(long)]
     pub answers: bool,
     /// CPU time of each run
-    #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration)]
+    #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration, help_heading = "Limits")]
     pub limit: Duration,
     /// Runs at once
-    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>)]
+    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = "Limits")]
     pub jobs: NonZeroUsize,
     /// Write the table to this new folder, with its heat map (matrix.md, .json, .csv, .svg, .png), the number of
     /// defects of each solver (releases.csv, .svg, .png), and each run as it ends (runs.csv; with --answers, instance
     /// by instance)
-    #[arg(long, short, value_name = "DIR")]
+    #[arg(long, short, value_name = "DIR", help_heading = "Output")]
     pub out: Option<PathBuf>,
+    /// The random seed of each solver [default: its own]
+    #[arg(long, value_name = "N", help_heading = "Solvers")]
+    pub seed: Option<u32>,
     /// A file of further solver profiles
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = "Solvers")]
     pub profiles: Option<PathBuf>,
     /// Print the result as JSON
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     pub json: bool,
 }
 
@@ -60,7 +64,7 @@ impl MatrixArgs {
     fn request(&self) -> MatrixRequest {
         MatrixRequest {
             defects: self.defects.clone(),
-            solvers: self.solvers.clone(),
+            solvers: self.solvers.iter().map(|solver| solver.seeded(self.seed)).collect(),
             answers: self.answers,
             limit: self.limit,
             jobs: self.jobs,
@@ -78,5 +82,6 @@ pub fn run(args: &MatrixArgs, interrupt: &Interrupt, output: &mut dyn Write) -> 
     let matrix = job::run(&args.request(), interrupt)?;
     let text = if args.json { serde_json::to_string_pretty(&matrix)? + "\n" } else { matrix.markdown() };
     output.write_all(text.as_bytes()).context("cannot write the table")?;
+    args.out.iter().for_each(|out| close(["matrix.md", "matrix.png", "releases.png"].map(|name| out.join(name)), &[]));
     Ok(if interrupt.is_set() { Status::Interrupted } else { Status::Done })
 }

@@ -2,6 +2,7 @@
 
 mod batch;
 pub mod check;
+mod closing;
 pub mod completions;
 pub mod convert;
 pub mod eval;

@@ -6,7 +6,10 @@ use std::path::{Path, PathBuf};
 use clap::builder::PossibleValuesParser;
 
 use super::batch::{BatchArgs, unknown};
+use super::closing::close_scripts;
 use crate::hunt::parameters::{MutantParameters, StormParameters};
+use crate::job::batch::Batch;
+use crate::job::destination::for_each_script;
 use crate::job::mutate::{MutateRequest, TypeAware, write_mutants, write_storm};
 use crate::number::positive;
 use crate::operator::mutation::{MUTATORS, Mutator, mutate_once};
@@ -58,7 +61,7 @@ enum Strategy {
 /// Arguments of `mutate mulstringfuzz`.
 #[derive(Debug, clap::Args)]
 struct SevenOperators {
-    /// The script to mutate, or - for standard input
+    /// A script, or with --out a folder of scripts; - is standard input
     file: PathBuf,
     /// How many mutations each mutant gets, one after the other
     #[arg(long, default_value = "1", value_parser = positive::<NonZeroUsize>)]
@@ -68,7 +71,7 @@ struct SevenOperators {
 /// Arguments of `mutate stringfuzz`.
 #[derive(Debug, clap::Args)]
 struct Pipeline {
-    /// The script to transform, or - for standard input
+    /// A script, or with --out a folder of scripts; - is standard input
     file: PathBuf,
     /// What to do; given several times, one after the other [default: a random one for each mutant]
     #[arg(long = "transformer", value_parser = PossibleValuesParser::new(stringfuzz::NAMES))]
@@ -101,15 +104,26 @@ struct Mutants {
     chains: MutantParameters,
 }
 
-impl Args {
-    fn request(&self, file: &Path) -> MutateRequest {
-        MutateRequest { file: file.to_owned(), dialect: self.dialect, batch: self.batch.batch() }
+impl Strategy {
+    /// The script, or the folder of scripts, that is mutated.
+    fn input(&self) -> anyhow::Result<&Path> {
+        match self {
+            Strategy::Mulstringfuzz(SevenOperators { file, .. })
+            | Strategy::Stringfuzz(Pipeline { file, .. })
+            | Strategy::Storm(StormMutants { file, .. })
+            | Strategy::Typefuzz(Mutants { file, .. })
+            | Strategy::Opfuzz(Mutants { file, .. })
+            | Strategy::Fuzzchick(Mutants { file, .. })
+            | Strategy::Mixed(Mutants { file, .. }) => Ok(file),
+            Strategy::Unknown(words) => Err(unknown::<Strategy>("strategy", "strategies", words)),
+        }
     }
+}
 
-    fn write_type_aware(&self, mutants: &Mutants, way: Way) -> anyhow::Result<()> {
-        let Mutants { file, solvers, profiles, chains } = mutants;
-        let (chains, solvers, profiles) = (chains.clone(), solvers.clone(), profiles.clone());
-        TypeAware { way, chains, solvers, profiles }.write(&self.request(file))
+impl Mutants {
+    fn write(&self, request: &MutateRequest, way: Way) -> anyhow::Result<()> {
+        let (chains, solvers, profiles) = (self.chains.clone(), self.solvers.clone(), self.profiles.clone());
+        TypeAware { way, chains, solvers, profiles }.write(request)
     }
 }
 
@@ -120,16 +134,26 @@ impl Args {
 /// An unknown strategy, a file that cannot be read or parsed or that nothing applies to, a folder that is not empty
 /// (all the user's fault), or mutants that cannot be written ([`OutputError`](crate::job::destination::OutputError) inside).
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    match &args.strategy {
-        Strategy::Mulstringfuzz(SevenOperators { file, rounds }) => {
-            write_mutants(&args.request(file), |script, rng, context| {
-                (0..rounds.get()).all(|_| mutate_once(script, &MUTATORS, rng, context).is_some())
-            })
-        }
-        Strategy::Stringfuzz(Pipeline { file, transformers: names, options }) => {
+    let (input, batch) = (args.strategy.input()?, args.batch.batch());
+    for_each_script(input, batch.out.as_deref(), |file, out| {
+        // The mutants of a folder's `a.smt2` go into a folder `a`.
+        let out = out.map(|out| if file == input { out.to_owned() } else { out.with_extension("") });
+        let batch = Batch { out, ..batch.clone() };
+        write(&args.strategy, &MutateRequest { file: file.to_owned(), dialect: args.dialect, batch })
+    })?;
+    batch.out.iter().for_each(|out| close_scripts(out));
+    Ok(())
+}
+
+fn write(strategy: &Strategy, request: &MutateRequest) -> anyhow::Result<()> {
+    match strategy {
+        Strategy::Mulstringfuzz(SevenOperators { rounds, .. }) => write_mutants(request, |script, rng, context| {
+            (0..rounds.get()).all(|_| mutate_once(script, &MUTATORS, rng, context).is_some())
+        }),
+        Strategy::Stringfuzz(Pipeline { transformers: names, options, .. }) => {
             let table = transformers(options);
             let all: Vec<&dyn Mutator> = table.iter().map(Box::as_ref).collect();
-            write_mutants(&args.request(file), |script, rng, context| {
+            write_mutants(request, |script, rng, context| {
                 if names.is_empty() {
                     return mutate_once(script, &all, rng, context).is_some();
                 }
@@ -141,11 +165,11 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
                 true
             })
         }
-        Strategy::Storm(StormMutants { file, storm }) => write_storm(&args.request(file), *storm),
-        Strategy::Typefuzz(mutants) => args.write_type_aware(mutants, Way::Typefuzz),
-        Strategy::Opfuzz(mutants) => args.write_type_aware(mutants, Way::Opfuzz),
-        Strategy::Fuzzchick(mutants) => args.write_type_aware(mutants, Way::Fuzzchick),
-        Strategy::Mixed(mutants) => args.write_type_aware(mutants, Way::Mixed),
+        Strategy::Storm(StormMutants { storm, .. }) => write_storm(request, *storm),
+        Strategy::Typefuzz(mutants) => mutants.write(request, Way::Typefuzz),
+        Strategy::Opfuzz(mutants) => mutants.write(request, Way::Opfuzz),
+        Strategy::Fuzzchick(mutants) => mutants.write(request, Way::Fuzzchick),
+        Strategy::Mixed(mutants) => mutants.write(request, Way::Mixed),
         Strategy::Unknown(words) => Err(unknown::<Strategy>("strategy", "strategies", words)),
     }
 }

@@ -5,6 +5,7 @@ use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use super::closing::close_scripts;
 use crate::config::parse_duration;
 use crate::console::say;
 use crate::exit::Status;
@@ -73,7 +74,7 @@ pub struct ReduceArgs {
     /// Try N random seeds of the target, at milestones and at the end, so that the defect does not depend on one
     #[arg(long, value_name = "N", help_heading = KEPT)]
     pub seeds: Option<u32>,
-    /// On how many of --seeds the target must stay slow, but on no more than it is on the input [default: three
+    /// The number of --seeds on which the target must stay slow, at most as many as on the input [default: three
     /// quarters]
     #[arg(long, value_name = "K", requires = "seeds", help_heading = KEPT)]
     pub robust: Option<u32>,
@@ -157,5 +158,6 @@ pub fn run(args: &ReduceArgs, interrupt: &Interrupt, output: &mut dyn Write) -> 
         writeln!(output, "{}", reduced.json()?)?;
     }
     say!("{}", reduced.words());
+    args.out.iter().filter(|_| !reduced.is_interrupted()).for_each(|out| close_scripts(out));
     Ok(if reduced.is_interrupted() { Status::Interrupted } else { Status::Done })
 }

@@ -1,6 +1,7 @@
 //! `similarity`: Eq. 3 of the paper for the traces of two scripts, or for two trace files.
 
 use std::io::Write;
+use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -8,6 +9,7 @@ use anyhow::Context;
 
 use crate::config::parse_duration;
 use crate::job::similarity::{self as job, SimilarityRequest};
+use crate::number::positive;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
 
@@ -21,7 +23,7 @@ Examples:
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct SimilarityArgs {
-    /// A script, or a trace log
+    /// A script, or a trace log; - is standard input
     #[arg(value_name = "A")]
     pub first: PathBuf,
     /// Another of the same kind
@@ -34,9 +36,15 @@ pub struct SimilarityArgs {
     /// CPU time of each run
     #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration)]
     pub limit: Duration,
+    /// Scripts to run at once
+    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>)]
+    pub jobs: NonZeroUsize,
     /// Compare lines without the numbers of ids
     #[arg(long)]
     pub ids: bool,
+    /// The random seed of the target [default: its own]
+    #[arg(long, value_name = "N")]
+    pub seed: Option<u32>,
     /// A file of further solver profiles
     #[arg(long, value_name = "FILE")]
     pub profiles: Option<PathBuf>,
@@ -56,12 +64,13 @@ impl SimilarityArgs {
         SimilarityRequest {
             first: self.first.clone(),
             second: self.second.clone(),
-            target: self.target.clone(),
+            target: self.target.seeded(self.seed),
             limit: self.limit,
             ids: self.ids,
             profiles: self.profiles.clone(),
             max_lines: self.max_lines,
             diff: self.diff,
+            at_once: self.jobs.get() > 1,
         }
     }
 }

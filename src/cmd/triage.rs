@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 
+use super::closing::close;
 use crate::config::parse_duration;
 use crate::exit::Status;
 use crate::job::triage::{self as job, Extent, TriageRequest};
@@ -17,7 +18,7 @@ use crate::solver::profile::SolverSpec;
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
 Examples:
-  mulstringfuzz triage runs/z3 --target z3@5.4.1 --reference cvc5@1.4.2 --out triaged
+  mulstringfuzz triage runs/z3 --out triaged
   # scripts of others, and whether an older version is slow as well
   mulstringfuzz triage benchmarks --also z3@4.13.4 --target z3@5.4.1 --reference cvc5@1.4.2 --limit 2s --out triaged";
 
@@ -35,21 +36,25 @@ pub struct TriageArgs {
     /// Run directories (their candidates and defects), folders of scripts, or scripts
     #[arg(value_name = "DIR", required = true)]
     pub inputs: Vec<PathBuf>,
-    /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME"
-    #[arg(long, value_name = "SOLVER", default_value = "z3str3", help_heading = SOLVERS)]
-    pub target: SolverSpec,
-    /// The solver that answers quickly
-    #[arg(long, value_name = "SOLVER", default_value = "cvc4", help_heading = SOLVERS)]
-    pub reference: SolverSpec,
+    /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME" [default: that
+    /// of the first run among the inputs, else z3str3]
+    #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
+    pub target: Option<SolverSpec>,
+    /// The solver that answers quickly [default: the run's, else cvc4]
+    #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
+    pub reference: Option<SolverSpec>,
     /// Another version of the target to try each defect on; may be repeated
     #[arg(long = "also", value_name = "SOLVER", help_heading = SOLVERS)]
     pub also: Vec<SolverSpec>,
+    /// The random seed of the target [default: its own]
+    #[arg(long, value_name = "N", help_heading = SOLVERS)]
+    pub seed: Option<u32>,
     /// A file of further solver profiles
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
     pub profiles: Option<PathBuf>,
-    /// CPU time within which the target must not answer
-    #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration, help_heading = LIMITS)]
-    pub limit: Duration,
+    /// CPU time within which the target must not answer [default: the run's, else 5s]
+    #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
+    pub limit: Option<Duration>,
     /// CPU time of the confirming runs, at least the limit [default: four times the limit]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub confirm_limit: Option<Duration>,
@@ -79,14 +84,16 @@ pub struct TriageArgs {
 }
 
 impl TriageArgs {
-    fn request(&self) -> TriageRequest {
-        TriageRequest {
+    fn request(&self) -> anyhow::Result<TriageRequest> {
+        let usual = job::usual_settings(&self.inputs)?;
+        let or = |named: &Option<SolverSpec>, usual: &str| named.clone().map_or_else(|| SolverSpec::parse(usual), Ok);
+        Ok(TriageRequest {
             inputs: self.inputs.clone(),
             out: self.out.clone(),
-            target: self.target.clone(),
-            reference: self.reference.clone(),
+            target: or(&self.target, &usual.target)?.seeded(self.seed),
+            reference: or(&self.reference, &usual.reference)?,
             also: self.also.clone(),
-            limit: self.limit,
+            limit: self.limit.unwrap_or(usual.limit),
             confirm_limit: self.confirm_limit,
             budget: self.budget,
             known: self.known.clone(),
@@ -94,7 +101,7 @@ impl TriageArgs {
             jobs: self.jobs,
             profiles: self.profiles.clone(),
             extent: Extent::Reports,
-        }
+        })
     }
 }
 
@@ -103,9 +110,13 @@ impl TriageArgs {
 /// # Errors
 /// An input that cannot be read, a solver that is missing, or a result that cannot be written.
 pub fn run(args: &TriageArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
-    let triage = job::run(&args.request(), interrupt)?;
+    let request = args.request()?;
+    let triage = job::run(&request, interrupt)?;
     let printed = if args.json { serde_json::to_string_pretty(&triage)? + "\n" } else { triage.markdown() };
     output.write_all(printed.as_bytes()).context("cannot print the list")?;
+    let (target, reference) = (request.target.to_string(), request.reference.to_string());
+    let next = ["matrix", &args.out.to_string_lossy(), "--solver", &target, "--solver", &reference, "--limit", "1m"];
+    close(job::pages(&triage, &args.out), if triage.defects.is_empty() { &[] } else { &next });
     Ok(match () {
         () if interrupt.is_set() => Status::Interrupted,
         () if args.fail_on_defect && triage.confirmed() > 0 => Status::DefectsFound,

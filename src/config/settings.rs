@@ -140,7 +140,8 @@ impl Settings {
     /// Makes relative paths relative to `folder`, and absolute: a configuration is read again from the run directory, and
     /// by processes that start elsewhere.
     pub fn relative_to(&mut self, folder: &Path) {
-        for each in self.seeds.iter_mut().chain(self.theories.iter_mut().flatten()) {
+        let seeds = self.seeds.iter_mut().filter(|path| path.as_os_str() != "-");
+        for each in seeds.chain(self.theories.iter_mut().flatten()) {
             *each = absolute(&folder.join(&*each));
         }
         for solver in [&mut self.target, &mut self.reference, &mut self.instrumented].into_iter().flatten() {

@@ -4,7 +4,11 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use crate::exit::NotWritten;
+use anyhow::{bail, ensure};
+
+use super::instances::scripts_at;
+use crate::console::say;
+use crate::exit::{AlreadyReported, NotWritten};
 
 /// Why scripts could not be put where the user wants them.
 #[derive(Debug, thiserror::Error)]
@@ -23,6 +27,40 @@ pub enum OutputError {
 /// [`NotWritten`] (exit code 4).
 pub fn write_one(path: &Path, text: &str) -> Result<(), NotWritten> {
     fs::write(path, text).map_err(|source| NotWritten { path: path.to_owned(), source })
+}
+
+/// Does the `work` of one script for all that `input` means. A script goes to `out`; the scripts below a folder go to the
+/// same places below the new folder `out`. One that fails is reported, and does not stop the others.
+///
+/// # Errors
+/// A folder without scripts or without `out`, a result that cannot be written, and at the end that some script failed.
+pub fn for_each_script(
+    input: &Path,
+    out: Option<&Path>,
+    mut work: impl FnMut(&Path, Option<&Path>) -> anyhow::Result<()>,
+) -> anyhow::Result<()> {
+    if !input.is_dir() {
+        return work(input, out);
+    }
+    let Some(out) = out else { bail!("{} is a folder: name one for the results with --out", input.display()) };
+    let files = scripts_at(input)?;
+    ensure!(!files.is_empty(), "{} contains no .smt2 files", input.display());
+    Destination::open(Some(out), files.len())?;
+    let mut ended = Ok(());
+    for file in &files {
+        let place = out.join(file.strip_prefix(input)?);
+        let folder = place.parent().unwrap_or(out);
+        fs::create_dir_all(folder).map_err(|source| NotWritten { path: folder.to_owned(), source })?;
+        match work(file, Some(&place)) {
+            Ok(()) => {}
+            Err(error) if error.is::<NotWritten>() || error.is::<OutputError>() => return Err(error),
+            Err(error) => {
+                say!("error: {error:#}");
+                ended = Err(AlreadyReported.into());
+            }
+        }
+    }
+    ended
 }
 
 /// The destination of a sequence of scripts.

@@ -155,7 +155,7 @@ fn read_all(args: &EvaluateRequest) -> (Vec<Input>, Vec<Option<Entry>>) {
     for path in &args.files {
         let files = match scripts_at(path) {
             Ok(files) if files.is_empty() => {
-                let nothing = anyhow::anyhow!("no file in {} is named .smt2", path.display());
+                let nothing = anyhow::anyhow!("{} contains no .smt2 files", path.display());
                 entries.push(failed(path, &nothing));
                 continue;
             }

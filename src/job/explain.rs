@@ -14,12 +14,16 @@ use crate::evaluate::{Fusion, Instrumented, Observe};
 use crate::exit::NotWritten;
 use crate::explain::{Explanation, Growth, Scaling, WhereTime, hot};
 use crate::oracle::prover::InstalledProver;
+use crate::record::write_atomically;
 use crate::report;
 use crate::smtlib::script::Script;
 use crate::solver::installed::Solver;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::{ProfileError, Profiles, SolverSpec};
 use crate::solver::provision::{Cache, ProvisionError, find, find_working, known_profiles};
+
+/// The explanation as Markdown, in the folder of the results.
+pub const EXPLANATION: &str = "explanation.md";
 
 /// What an explanation is asked for.
 #[derive(Clone, Debug)]
@@ -47,7 +51,7 @@ pub struct ExplainRequest {
     pub jobs: NonZeroUsize,
     /// A file of further solver profiles.
     pub profiles: Option<PathBuf>,
-    /// Write growth.svg and growth.csv in this folder.
+    /// Write explanation.md, growth.svg and growth.csv in this folder.
     pub out: Option<PathBuf>,
 }
 
@@ -79,6 +83,7 @@ pub fn run(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow::Result<Expla
     };
     if let Some(folder) = &args.out {
         report::write_growth(&explanation.growth, folder)?;
+        write_atomically(&folder.join(EXPLANATION), explanation.markdown().as_bytes())?;
     }
     Ok(explanation)
 }

@@ -1,7 +1,9 @@
 //! The texts that a user names: theories, scripts, standard input.
 
-use std::io::Read as _;
+use std::fs::File;
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 use anyhow::Context as _;
 
@@ -18,15 +20,38 @@ pub(crate) fn load_theories(files: &[PathBuf]) -> anyhow::Result<()> {
     Ok(())
 }
 
+/// Whether a path means standard input.
+pub(crate) fn is_standard_input(file: &Path) -> bool {
+    file.as_os_str() == "-"
+}
+
+/// Opens a file, or standard input. That is read once and kept, so it can be opened again as a file can.
+pub(crate) fn open(file: &Path) -> io::Result<Box<dyn Read + Send>> {
+    static STANDARD_INPUT: LazyLock<Result<Vec<u8>, io::ErrorKind>> =
+        LazyLock::new(|| all_of(io::stdin()).map_err(|error| error.kind()));
+    if is_standard_input(file) {
+        return Ok(Box::new(STANDARD_INPUT.as_deref().map_err(|kind| *kind)?));
+    }
+    if file.is_dir() {
+        return Err(io::Error::new(io::ErrorKind::IsADirectory, "expected one file, not a folder"));
+    }
+    Ok(Box::new(File::open(file)?))
+}
+
+/// The bytes of a file, or of standard input.
+pub(crate) fn bytes(file: &Path) -> io::Result<Vec<u8>> {
+    all_of(open(file)?)
+}
+
+fn all_of(mut reader: impl Read) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    reader.read_to_end(&mut bytes)?;
+    Ok(bytes)
+}
+
 /// The text of a file, or of standard input.
 pub(crate) fn read(file: &Path) -> anyhow::Result<String> {
-    let bytes = if file.as_os_str() == "-" {
-        let mut bytes = Vec::new();
-        std::io::stdin().read_to_end(&mut bytes).context("cannot read standard input")?;
-        bytes
-    } else {
-        std::fs::read(file).with_context(|| format!("cannot read {}", file.display()))?
-    };
+    let bytes = bytes(file).with_context(|| format!("cannot read {}", file.display()))?;
     Ok(decode(bytes, &file.display().to_string())?)
 }
 

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context;
 
+use super::input::is_standard_input;
 use crate::record::names::REDUCED;
 
 /// A script's file, and what else is known of it.
@@ -45,7 +46,6 @@ impl Instance {
 
 /// The file that holds a defect's script in its folder.
 const INSTANCE: &str = "instance.smt2";
-/// The file that holds its reduced form.
 /// The file that holds the pattern of what makes it slow.
 const PATTERN: &str = "pattern.smt2";
 /// The file that holds an assignment that satisfies it.
@@ -85,7 +85,7 @@ pub(crate) fn instances_of(paths: &[PathBuf], candidates: bool) -> anyhow::Resul
 /// A path that does not exist or cannot be read.
 pub(crate) fn instances_in(path: &Path, candidates: bool) -> anyhow::Result<Vec<Instance>> {
     let unreadable = || format!("cannot read {}", path.display());
-    if path.as_os_str() == "-" || !fs::metadata(path).with_context(unreadable)?.is_dir() {
+    if is_standard_input(path) || !fs::metadata(path).with_context(unreadable)?.is_dir() {
         return Ok(vec![Instance::alone(path)]);
     }
     let wanted = DEFECTS.into_iter().chain(candidates.then_some(CANDIDATES));
@@ -137,7 +137,7 @@ fn is_companion(path: &Path) -> bool {
 /// # Errors
 /// A path that does not exist or cannot be read.
 pub(crate) fn scripts_at(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
-    if path.as_os_str() == "-" {
+    if is_standard_input(path) {
         return Ok(vec![path.to_owned()]);
     }
     let unreadable = || format!("cannot read {}", path.display());

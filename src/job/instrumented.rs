@@ -41,7 +41,7 @@ pub(crate) fn twin_or_reason(
         Ok(Some(twin)) => Ok(Ok(twin)),
         Ok(None) => Ok(Err([
             format!("no instrumented build of {} is known", target.label()),
-            "--instrumented names one, --variant no-coverage says that none is wanted".to_owned(),
+            "pass --instrumented SOLVER to measure coverage".to_owned(),
         ])),
         Err(error) if matches!(error.downcast_ref(), Some(ProvisionError::NotInstalled { .. })) => {
             let twin = target.instrumented_twin();

@@ -139,7 +139,7 @@ fn keep_apart(args: &MatrixRequest, subjects: &[Subject], instance: &str, messag
 /// Reads the scripts, and says of the others why they cannot be read: one of these keeps none of the others from being run.
 fn read_all(args: &MatrixRequest) -> anyhow::Result<(Vec<Subject>, Vec<LeftOut>)> {
     for path in &args.defects {
-        let words = "holds no scripts: no file in it is named .smt2";
+        let words = "holds no scripts: it contains no .smt2 files";
         ensure!(!instances_in(path, false)?.is_empty(), "{} {words}", path.display());
     }
     let (mut subjects, mut left_out) = (Vec::new(), Vec::new());

@@ -1,6 +1,5 @@
 //! Eq. 3 of the paper for the traces of two scripts, or for two trace files.
 
-use std::fs::File;
 use std::io::{Read, Write};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -11,7 +10,7 @@ use serde::Serialize;
 use crate::config::format_duration;
 use crate::console::{columns, say};
 use crate::evaluate::{Fusion, Observe};
-use crate::job::input::read_script;
+use crate::job::input::{open, read_script};
 use crate::number::counted;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
@@ -37,6 +36,8 @@ pub struct SimilarityRequest {
     pub max_lines: Option<u64>,
     /// Print both traces side by side, with common lines marked (`=`), as wide as the terminal.
     pub diff: bool,
+    /// Whether both scripts run at once. Not with `diff`, whose texts are collected in one table.
+    pub at_once: bool,
 }
 
 /// Seconds that a user waits without being told.
@@ -133,7 +134,7 @@ fn shorter(lines: u64, seconds: f64) -> u64 {
 fn kind(file: &Path) -> anyhow::Result<Kind> {
     let unreadable = || format!("cannot read {}", file.display());
     let mut first = Vec::new();
-    File::open(file).with_context(unreadable)?.take(LOOKED_AT).read_to_end(&mut first).with_context(unreadable)?;
+    open(file).with_context(unreadable)?.take(LOOKED_AT).read_to_end(&mut first).with_context(unreadable)?;
     match first.iter().find(|byte| !byte.is_ascii_whitespace()) {
         Some(b'(' | b';') => return Ok(Kind::Script),
         None if (first.len() as u64) < LOOKED_AT => {
@@ -158,7 +159,7 @@ fn lines(args: &SimilarityRequest) -> TraceLines {
 
 fn trace_file(file: &Path, args: &SimilarityRequest, texts: Option<&mut LineTexts>) -> anyhow::Result<Trace> {
     let unreadable = || format!("cannot read {}", file.display());
-    let opened = File::open(file).with_context(unreadable)?;
+    let opened = open(file).with_context(unreadable)?;
     read_trace_and_texts(opened, lines(args), args.max_lines, texts).with_context(unreadable)
 }
 
@@ -180,12 +181,16 @@ fn traces_of_scripts(
         soft_limit: None,
         max_trace_lines: args.max_lines,
     };
-    let mut trace = |file: &Path| -> anyhow::Result<Trace> {
+    let trace = |file: &Path, texts: Option<&mut LineTexts>| -> anyhow::Result<Trace> {
         let (script, _) = read_script(file)?;
-        let trace = observe.trace_and_texts(&script, &target, texts.as_deref_mut(), interrupt)?;
+        let trace = observe.trace_and_texts(&script, &target, texts, interrupt)?;
         trace.with_context(|| format!("{} cannot read {}", target.spec, file.display()))
     };
-    Ok((trace(&args.first)?, trace(&args.second)?))
+    if args.at_once && texts.is_none() {
+        let (first, second) = rayon::join(|| trace(&args.first, None), || trace(&args.second, None));
+        return Ok((first?, second?));
+    }
+    Ok((trace(&args.first, texts.as_deref_mut())?, trace(&args.second, texts)?))
 }
 
 /// The numbers of lines, and both traces side by side in so many columns.
@@ -236,6 +241,7 @@ mod tests {
         std::fs::write(&a, first)?;
         std::fs::write(&b, second)?;
         let args = SimilarityRequest {
+            at_once: false,
             first: a,
             second: b,
             target: SolverSpec::parse("z3str3")?,

@@ -11,10 +11,12 @@ mod reductions;
 
 use std::fs;
 use std::num::NonZeroUsize;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
+use crate::config::{Config, Settings};
 use crate::exit::NotWritten;
+use crate::job::recorded::recorded;
 use crate::oracle::prover::Prover;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
@@ -71,6 +73,23 @@ pub enum Extent {
     /// The number of distinct defects that a budget pays for, and nothing else. What an earlier triage has reduced costs what
     /// it did, so that one that was stopped comes to what it would have come to without the stop.
     Counts,
+}
+
+/// Where solvers and limit come from if the user names none: the first run among the inputs, else the paper.
+///
+/// # Errors
+/// None but by a fault of ours: the defaults are a valid configuration.
+pub fn usual_settings(inputs: &[PathBuf]) -> anyhow::Result<Config> {
+    match inputs.iter().find_map(|input| recorded(input).ok()) {
+        Some((config, _)) => Ok(config),
+        None => Ok(Config::resolve(Settings::default())?),
+    }
+}
+
+/// The files of the triage in `out` that people read: the list, then each defect's report, the worst first.
+pub fn pages(triage: &Triage, out: &Path) -> Vec<PathBuf> {
+    let reports = triage.defects.iter().map(|defect| format!("{CLUSTERS}/{:03}/{REPORT}", defect.number));
+    std::iter::once(LIST.to_owned()).chain(reports).map(|name| out.join(name)).collect()
 }
 
 /// Triages the instances.

@@ -12,7 +12,8 @@ use crate::record::RecordError;
 pub enum ReportError {
     /// A folder holds neither a run nor an experiment.
     #[error(
-        "{path} is neither a run directory (with config.toml and evaluations.csv) nor an experiment (with runs/ARM/NNN)"
+        "{path} is neither a run directory (with config.toml and evaluations.csv) nor an experiment (with runs/ARM/NNN); \
+         a triage has its reports in triage.md, a hunt in findings/"
     )]
     NotResults {
         /// The folder.

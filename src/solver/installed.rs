@@ -168,7 +168,7 @@ impl Solver {
             &self.profile;
 
         let mut command = Command::new(&self.executable).args(arguments);
-        if let Some(seed) = seed {
+        if let Some(seed) = seed.or_else(|| self.spec.seed()) {
             command = command.args(filled(seeding, "{seed}", &seed.to_string()));
         }
         if check_model {

@@ -7,4 +7,5 @@ pub mod likeness;
 pub mod process;
 pub mod profile;
 pub mod provision;
+pub mod seed;
 pub mod tactic;

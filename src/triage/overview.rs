@@ -94,12 +94,12 @@ impl Stopped {
     fn advice(self) -> &'static str {
         match self {
             Stopped::Interrupted => {
-                "Interrupted: `mulstringfuzz triage` with the same inputs, options and `--out` goes on; reductions are kept \
-                 as far as they came."
+                "Interrupted: run `mulstringfuzz triage` with the same inputs, options and `--out` to continue. Partial \
+                 reductions are saved."
             }
             Stopped::Budget => {
-                "The budget is used up: `mulstringfuzz triage` with the same `--out` and a new budget goes on; reductions \
-                 are kept as far as they came."
+                "The budget is used up: run `mulstringfuzz triage` with the same `--out` and a new budget to continue. \
+                 Partial reductions are saved."
             }
         }
     }
@@ -304,7 +304,7 @@ mod tests {
         - f: confirmed by the run, but here not tried: the budget was used up
         - 2 more were not tried: the budget was used up
 
-        The budget is used up: `mulstringfuzz triage` with the same `--out` and a new budget goes on; reductions are kept as far as they came.
+        The budget is used up: run `mulstringfuzz triage` with the same `--out` and a new budget to continue. Partial reductions are saved.
         ");
         let json = serde_json::to_value(&triage).expect("JSON");
         assert_eq!(json["dropped"][0]["reason"], "not tried: the budget was used up");

@@ -47,7 +47,7 @@ pub struct RunArgs {
     #[arg(long, value_name = "SOLVER")]
     instrumented: Option<String>,
     /// Of coverage: scripts and folders of scripts to be the seeds, instead of the specification's
-    #[arg(long, value_name = "PATH", num_args = 1..)]
+    #[arg(long, short = 'i', value_name = "PATH", num_args = 1..)]
     seeds: Option<Vec<PathBuf>>,
     /// CPU time of target and reference in the search, or of each run of a hunt or for coverage, instead of the scale's
     #[arg(long, value_name = "TIME", value_parser = parse_duration)]

@@ -108,8 +108,8 @@ pub struct Parameters {
     /// Use the predicates of SMT-LIB 2.7 that tell whether a bit-vector operation overflows
     #[arg(long)]
     pub overflows: bool,
-    /// Draw every second operand from terms that nothing uses yet, which keeps formulas small; FuzzSMT does so with arrays
-    /// only, and so is done here without this
+    /// Draw every second operand from terms that nothing uses yet, which keeps formulas small. By default this applies
+    /// only to logics with arrays, as in FuzzSMT
     #[arg(long)]
     pub compact: bool,
     /// How the predicates are connected

@@ -17,8 +17,8 @@ pub struct FormulaParameters {
     /// The logic of the formulas
     #[arg(long, value_name = "NAME", default_value = PRESETS[0].name, value_parser = clap::builder::PossibleValuesParser::new(PRESETS.iter().map(|preset| preset.name)))]
     pub generator: String,
-    /// Ask about so many formulas in one process, and on its own, with a model, only about one on which not all agree; 1
-    /// to ask about each on its own
+    /// Formulas per solver process. If solvers disagree on one, it is run again alone, with a model; 1 checks the model of
+    /// every formula
     #[arg(long, value_name = "N", default_value_t = default_together(), value_parser = positive::<NonZeroUsize>)]
     pub together: NonZeroUsize,
     /// How they are shaped.

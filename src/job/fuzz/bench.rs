@@ -11,6 +11,7 @@ use crate::config::{Config, Resolved};
 use crate::evaluate::individual::{Individual, Observation};
 use crate::evaluate::written::text_for;
 use crate::evaluate::{Evaluate, EvaluateError, Evaluator, Fusion, Instrumented, Observe};
+use crate::exit::SolverUnusable;
 use crate::generator;
 use crate::job::instrumented::{self, soft_limit};
 use crate::job::recorded::{check_same, record};
@@ -42,6 +43,28 @@ fn logic_of(config: &Config) -> &'static str {
     generator::logic_of(&config.generator).unwrap_or(LOGIC)
 }
 
+/// Refuses a solver whose profile rejects a theory that the logic is about: it would refuse every script.
+fn check_theories(solver: &Solver, logic: &str) -> Result<(), SolverUnusable> {
+    /// What a logic's name contains, the theory, what people call it, and a generator of that theory alone.
+    const THEORIES: [[&str; 4]; 5] = [
+        ["_S", "Strings", "strings", "strings"],
+        ["BV", "BitVectors", "bit-vectors", "qf-bv"],
+        ["IA", "Ints", "integers", "qf-lia"],
+        ["RA", "Reals", "reals", "qf-lra"],
+        ["FP", "FloatingPoint", "floating-point numbers", "qf-fp"],
+    ];
+    let lacks = |theory: &str| solver.profile.rejects.values().flatten().any(|name| name == theory);
+    let Some([_, _, missing, _]) = THEORIES.iter().find(|[part, theory, ..]| logic.contains(part) && lacks(theory))
+    else {
+        return Ok(());
+    };
+    let other = THEORIES.iter().find(|[_, theory, ..]| !lacks(theory)).map_or("qf-uf", |[.., generator]| generator);
+    Err(SolverUnusable(format!(
+        "{} has no {missing}: choose another logic, such as --generator {other}",
+        solver.label()
+    )))
+}
+
 /// The solvers of a run.
 pub(super) struct Roles {
     target: Solver,
@@ -68,6 +91,7 @@ impl Roles {
         };
         let target = get(&config.target)?;
         let reference = get(&config.reference)?;
+        [&target, &reference].into_iter().try_for_each(|solver| check_theories(solver, logic_of(config)))?;
         let mut notes = Vec::new();
         if target.is_same_as(&reference) {
             notes.push(format!("{} is both target and reference: it cannot be slower than itself", target.label()));

@@ -5,35 +5,29 @@ use std::path::Path;
 use anyhow::Context;
 
 use crate::console::Console;
+use crate::job::input;
+use crate::job::instances::scripts_at;
 use crate::operator::seed::normalise_seed;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::fragment::Fragment;
-use crate::smtlib::parser::{ParseOptions, decode, parse};
+use crate::smtlib::parser::{ParseOptions, parse};
 use crate::smtlib::printer::{self, PrintOptions};
 use crate::smtlib::script::Script;
 
 /// The dialect in which seeds are recorded: the one that spells every operator.
 const DIALECT: Dialect = Dialect::SmtLib26;
 
-/// The scripts of a folder, in the order of their names, normalised. One that cannot be a seed is reported with the
+/// The scripts below a folder, or one script, in the order of their names, normalised. One that cannot be a seed is reported with the
 /// reason and left out.
 ///
 /// # Errors
 /// When the folder cannot be read, has no scripts, or none of them can be a seed.
 pub(super) fn read(folder: &Path, fragment: &Fragment, console: &Console) -> anyhow::Result<Vec<(String, Script)>> {
-    let unreadable = || format!("cannot read the seeds in {}", folder.display());
-    let mut files = Vec::new();
-    for entry in std::fs::read_dir(folder).with_context(unreadable)? {
-        let path = entry.with_context(unreadable)?.path();
-        if path.extension().is_some_and(|extension| extension == "smt2") {
-            files.push(path);
-        }
-    }
-    files.sort_unstable();
+    let files = scripts_at(folder).with_context(|| format!("cannot read the seeds in {}", folder.display()))?;
     anyhow::ensure!(!files.is_empty(), "there are no seeds in {}: no file ends in .smt2", folder.display());
     let mut seeds = Vec::new();
     for path in &files {
-        let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
+        let name = name_of(path, folder);
         match seed(path, fragment) {
             Ok(script) => seeds.push((name, script)),
             Err(reason) => {
@@ -46,9 +40,17 @@ pub(super) fn read(folder: &Path, fragment: &Fragment, console: &Console) -> any
     Ok(seeds)
 }
 
+/// The name of a seed's file in the record. Scripts of one name in two subfolders get two names.
+fn name_of(path: &Path, folder: &Path) -> String {
+    let below = path.strip_prefix(folder).ok().filter(|rest| !rest.as_os_str().is_empty());
+    let name = below.unwrap_or(Path::new(path.file_name().unwrap_or_default()));
+    let name = if input::is_standard_input(path) { Path::new("standard-input") } else { name };
+    name.with_extension("smt2").to_string_lossy().replace('/', "%2F")
+}
+
 fn seed(path: &Path, fragment: &Fragment) -> anyhow::Result<Script> {
     let name = path.display().to_string();
-    let text = decode(std::fs::read(path)?, &name)?;
+    let text = input::read(path)?;
     let script = parse(&text, &name, &ParseOptions::default())?;
     let script = normalise_seed(&script)?;
     fragment.admits(&script)?;

@@ -2,13 +2,13 @@
 //! differently.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
 use sha2::{Digest, Sha256};
 
 use crate::hunt::seeds::{Seeds, Unusable};
+use crate::job::input::{bytes, is_standard_input};
 use crate::job::instances::scripts_at;
 use crate::number::counted;
 use crate::random::{choose_front, rng_for};
@@ -25,6 +25,11 @@ const ORDER: (u32, u32) = (u32::MAX, u32::MAX);
 /// The first half of a digest, which tells seeds apart.
 pub(in crate::job) fn half_of(hash: Sha256) -> String {
     format!("{:032x}", hash.finalize().first_chunk().map_or(0, |half| u128::from_be_bytes(*half)))
+}
+
+/// Where a seed is whose path starts at `folder`.
+fn located(folder: &Path, path: &Path) -> PathBuf {
+    if is_standard_input(path) { path.to_owned() } else { folder.join(path) }
 }
 
 /// Scripts by their paths.
@@ -58,7 +63,7 @@ impl SeedFiles {
     pub(in crate::job) fn list(folder: &Path, paths: &[PathBuf]) -> anyhow::Result<SeedFiles> {
         let mut listed = Vec::new();
         for path in paths {
-            let there = folder.join(path);
+            let there = located(folder, path);
             // They are called as the user called them.
             let name = |file: PathBuf| match file.strip_prefix(&there) {
                 Ok(rest) if !rest.as_os_str().is_empty() => path.join(rest),
@@ -142,7 +147,7 @@ impl Seeds for SeedFiles {
     fn read(&self, seed: usize) -> Result<Script, Unusable> {
         let name = self.name(seed);
         let unreadable = Unusable::Unreadable;
-        let bytes = fs::read(self.folder.join(&self.paths[seed]))
+        let bytes = bytes(&located(&self.folder, &self.paths[seed]))
             .map_err(|error| unreadable(format!("cannot read {name}: {error}")))?;
         let text = decode(bytes, &name).map_err(|error| unreadable(error.to_string()))?;
         if text.trim().is_empty() {

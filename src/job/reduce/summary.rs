@@ -123,7 +123,7 @@ pub(super) fn described(summary: &Summary) -> String {
         ));
     }
     if summary.after.commands == 0 {
-        say("warning: an empty script has the property too: does what decides look at the script at all?\n".to_owned());
+        say("warning: an empty script has the property too: check that your test reads the script\n".to_owned());
     }
     if summary.after.commands == 0
         && let Some(said) = summary.command_said.as_deref().filter(|said| !said.is_empty())

@@ -126,7 +126,7 @@ pub(super) fn raws(args: &TriageRequest) -> anyhow::Result<(Vec<Raw>, Vec<Droppe
         let inputs: Vec<String> = args.inputs.iter().map(|input| input.display().to_string()).collect();
         let why = match unreadable.first() {
             Some(dropped) => dropped.reason.to_string(),
-            None => "no file in them is named .smt2".to_owned(),
+            None => "found no .smt2 files".to_owned(),
         };
         bail!("there are no scripts to triage in {}: {why}", inputs.join(", "));
     }

@@ -8,6 +8,7 @@ use std::str::FromStr;
 use serde::{Deserialize, Serialize};
 
 use crate::shell::{quote, words};
+use crate::solver::seed;
 use crate::solver::{likeness, tactic};
 
 /// A solver as the user names it: `z3str3`, `cvc4@1.8`, `"z3@4.8.10 rewriter.flat=false"`, or by its path: `./build/z3`, in
@@ -106,7 +107,9 @@ impl SolverSpec {
 
     /// The options that are arguments of the program.
     pub fn arguments(&self) -> impl Iterator<Item = &String> {
-        self.options.iter().filter(|option| !tactic::is_tactic(option) && !likeness::is_likeness(option))
+        self.options.iter().filter(|option| {
+            seed::named_by(option).is_none() && !tactic::is_tactic(option) && !likeness::is_likeness(option)
+        })
     }
 
     /// Whether this names an executable by its path.

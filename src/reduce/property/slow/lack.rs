@@ -62,9 +62,7 @@ impl Slow<'_> {
             return Ok(Ok(timed));
         }
         let (answer, seconds, limit) = (&timed.answer, timed.cpu_seconds, self.settings.limit.as_secs_f64());
-        Ok(Err(format!(
-            "{target} is not slow: {answer} after {seconds:.2} s of CPU time, where {limit} s are to be used up"
-        )))
+        Ok(Err(format!("{target} is not slow: {answer} after {seconds:.2} s of CPU time (the limit is {limit} s)")))
     }
 }
 
