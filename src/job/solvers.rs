@@ -77,7 +77,8 @@ pub(crate) fn provers(
 }
 
 /// Solvers that may verify a reference's answer, if they are installed, in the order in which they are asked.
-const VERIFIERS: [&str; 4] = ["z3seq", "cvc5", "z3", "cvc4"];
+/// CVC4 1.8 stands before 1.6, which gets `str.<` wrong.
+const VERIFIERS: [&str; 5] = ["z3seq", "cvc5", "z3", "cvc4@1.8", "cvc4"];
 
 /// The installed solvers that may verify the answers of a reference, other than these.
 pub(crate) fn verifiers(profiles: &Profiles, cache: &Cache, others: [&Solver; 2]) -> Vec<Solver> {

@@ -41,6 +41,7 @@ pub(super) fn figure(study: &Study) -> Figure {
         drawing = Ok(canvas);
     }
     let limits = seconds_list(limits(study));
+    let cut = if study.runs().any(|run| run.config.variant.is_frugal()) { super::solved::GIVEN_UP } else { "" };
     Figure {
         name: "scatter",
         title: "Target against reference",
@@ -49,7 +50,7 @@ pub(super) fn figure(study: &Study) -> Figure {
              at the search limit, markers the members of the result sets (at the limit of their measurement). On the solid line both take equally \
              long; below and to the right of it {target} is slower, by 10 and by 100 times on the dashed ones. Dotted rails are the limits \
              ({limits}): on them a solver ran out of time. A cross means that the two answers contradict each other (sat against unsat; of crosses that lie on each other, one is drawn). Rejected \
-             instances are left out; times below {LEAST} s are drawn there.{thinned} {}.",
+             instances are left out; times below {LEAST} s are drawn there.{cut}{thinned} {}.",
             pooled(study)
         ),
         drawing,

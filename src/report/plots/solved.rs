@@ -45,6 +45,10 @@ fn lack(pools: &[Pool]) -> Option<String> {
     empty.then(|| "No run has a population yet, so there is no result set to time.".into())
 }
 
+/// What a reader must know of the times of a frugal search.
+pub(super) const GIVEN_UP: &str = " The search stopped the reference after an eighth of the limit, and then the target too: such runs \
+    count as unsolved, although more time might have been enough.";
+
 /// Where the times come from, in words.
 fn source(study: &Study, pools: &[Pool]) -> String {
     let measured = study.runs().filter(|run| !run.result_set.is_empty()).count();
@@ -60,7 +64,9 @@ fn source(study: &Study, pools: &[Pool]) -> String {
             count(measured, "run")
         )
     };
-    format!("CPU time; {whence}; limit {limits}. Result sets of {}, repeats pooled.", pooled(study))
+    let is_cut = study.runs().any(|run| run.result_set.is_empty() && run.config.variant.is_frugal());
+    let cut = if is_cut { GIVEN_UP } else { "" };
+    format!("CPU time; {whence}; limit {limits}. Result sets of {}, repeats pooled.{cut}", pooled(study))
 }
 
 fn reference_stroke(arm: usize) -> Stroke {
