@@ -13,6 +13,10 @@ if [ "${1:-}" = --tests ]; then
     for need in chromium:chromium sbatch:slurm-wlm slurmctld:slurm-wlm munged:munge; do
         command -v "${need%%:*}" >/dev/null || missing+=("${need##*:}")
     done
+    # `setup` unpacks some of Debian's packages into its cache, for which apt needs its lists.
+    if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null && [ -z "$(apt-cache madison libcadical-dev)" ]; then
+        apt-get update -qq
+    fi
 fi
 if [ ${#missing[@]} -eq 0 ]; then
     exit 0

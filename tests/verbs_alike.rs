@@ -43,6 +43,9 @@ fn verbs_take_standard_input_and_end_with_their_files() {
         let printed = run(folder.path(), line, 0);
         assert!(printed.lines().rev().take(3).any(|line| line == format!("see {file}")), "{line}: {printed}");
     }
+    let mut resumed = Command::cargo_bin("mulstringfuzz").expect("the program");
+    let resumed = resumed.args(["hunt", "--resume", "hunt", "-n", "20"]).current_dir(&folder).assert().success();
+    assert!(resumed.get_output().stdout.starts_with(b"20 instances"), "standard input is not needed again");
     assert_eq!(run(folder.path(), "generate strings -q -o quiet", 0), "");
     assert!(run(folder.path(), "similarity - in/a.smt2 -j 2", 0).starts_with('1'));
 }
@@ -53,7 +56,9 @@ fn a_folder_of_scripts_gives_a_folder_of_results_whatever_is_wrong_with_one() {
     let at = folder.path();
     run(at, "check in -j 2", 0);
     run(at, "mutate typefuzz in -n 2 -o mutants", 0);
-    assert!(at.join("mutants/a/000002.smt2").is_file() && at.join("mutants/deep/a/000002.smt2").is_file());
+    assert!(
+        at.join("mutants/a.mutants/000002.smt2").is_file() && at.join("mutants/deep/a.mutants/000002.smt2").is_file()
+    );
     fs::write(at.join("in/bad.smt2"), "(assert").expect("room");
     assert!(run(at, "convert --dialect smtlib-2.6 in -o new", 2).contains("bad.smt2:1:"));
     assert!(fs::read_to_string(at.join("new/deep/a.smt2")).expect("a script").contains("(str.len x) 4"));

@@ -1,6 +1,7 @@
 //! The last lines of a verb that has written results: the files worth opening, and the next command to type. They go to
 //! standard error, so that standard output stays data; `--quiet` leaves them out.
 
+use std::fmt::Display;
 use std::path::{Path, PathBuf};
 
 use crate::console::progress;
@@ -9,18 +10,38 @@ use crate::shell::quote;
 /// The most files that are named.
 const MOST_FILES: usize = 6;
 
-/// Names those of the files that exist, in their order, and the next command if `next` has words.
-pub(super) fn close(files: impl IntoIterator<Item = PathBuf>, next: &[&str]) {
+/// Names those of the files that exist, in their order.
+pub(super) fn see(files: impl IntoIterator<Item = PathBuf>) {
     for file in files.into_iter().filter(|file| file.exists()).take(MOST_FILES) {
         progress!("see {}", file.display());
     }
-    if !next.is_empty() {
-        let words: Vec<String> = next.iter().map(|word| quote(word)).collect();
-        progress!("next: mulstringfuzz {}", words.join(" "));
+}
+
+/// A command line to suggest, without the program's name.
+#[must_use]
+pub(super) struct Next(String);
+
+impl Next {
+    /// A verb, perhaps with options that need no quotes, on a file or folder.
+    pub(super) fn on(verb: &str, path: &Path) -> Self {
+        Next(format!("{verb} {}", quote(&path.to_string_lossy())))
+    }
+
+    /// With an option, once for each value.
+    pub(super) fn with(self, option: &str, values: impl IntoIterator<Item = impl Display>) -> Self {
+        Next(values.into_iter().fold(self.0, |line, value| format!("{line} {option} {}", quote(&value.to_string()))))
+    }
+
+    /// Prints it, with the file of profiles that its solvers may need.
+    pub(super) fn tell(self, profiles: Option<&Path>) {
+        progress!("next: mulstringfuzz {}", self.with("--profiles", profiles.map(Path::display)).0);
     }
 }
 
-/// Closes a verb that has written scripts to `out`.
-pub(super) fn close_scripts(out: &Path) {
-    close([out.to_owned()], &["matrix", &out.to_string_lossy(), "--solver", "z3", "--solver", "cvc5"]);
+/// Closes a verb that has written scripts to `out`, if it has.
+pub(super) fn close_scripts(out: Option<&Path>) {
+    if let Some(out) = out {
+        see([out.to_owned()]);
+        Next::on("matrix", out).with("--solver", ["z3", "cvc5"]).tell(None);
+    }
 }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 
-use super::closing::close;
+use super::closing::close_scripts;
 use crate::job::destination::{for_each_script, write_one};
 use crate::job::input::{load_theories, read};
 use crate::smtlib::dialect::Dialect;
@@ -47,7 +47,7 @@ pub struct Args {
 pub fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
     load_theories(&args.theory)?;
     for_each_script(&args.file, args.out.as_deref(), |file, out| convert(args, file, out, output))?;
-    args.out.iter().for_each(|out| close([out.clone()], &["check", &out.to_string_lossy()]));
+    close_scripts(args.out.as_deref());
     Ok(())
 }
 

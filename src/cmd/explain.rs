@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use super::closing::close;
+use super::closing::{Next, see};
 use crate::config::parse_duration;
 use crate::job::explain::{self as job, ExplainRequest};
 use crate::number::positive;
@@ -98,18 +98,9 @@ pub fn run(args: &ExplainArgs, interrupt: &Interrupt, output: &mut dyn Write) ->
     let printed = if args.json { serde_json::to_string_pretty(&explanation)? + "\n" } else { explanation.markdown() };
     output.write_all(printed.as_bytes()).context("cannot write the result")?;
     if let Some(out) = &args.out {
-        let (target, reference) = (args.target.to_string(), args.reference.to_string());
-        let next = [
-            "triage",
-            &args.file.to_string_lossy(),
-            "--target",
-            &target,
-            "--reference",
-            &reference,
-            "--out",
-            "triaged",
-        ];
-        close([job::EXPLANATION, "growth.svg"].map(|name| out.join(name)), &next);
+        see([job::EXPLANATION, "growth.svg"].map(|name| out.join(name)));
+        let next = Next::on("triage --out triaged", &args.file);
+        next.with("--target", [&args.target]).with("--reference", [&args.reference]).tell(args.profiles.as_deref());
     }
     Ok(())
 }

@@ -114,7 +114,7 @@ impl StringsArgs {
 /// that cannot be written ([`OutputError`](crate::job::destination::OutputError) inside).
 pub fn run(args: &Args) -> anyhow::Result<()> {
     write_all(args)?;
-    args.batch.batch().out.iter().for_each(|out| close_scripts(out));
+    close_scripts(args.batch.batch().out.as_deref());
     Ok(())
 }
 

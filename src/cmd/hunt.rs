@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use super::closing::close;
+use super::closing::{Next, see};
 use crate::config::parse_duration;
 use crate::console::say;
 use crate::exit::{SolverUnusable, Status};
@@ -228,14 +228,15 @@ pub fn run(args: &HuntArgs, interrupt: &Interrupt, output: &mut dyn Write) -> an
         return Err(SolverUnusable(why).into());
     }
     if !is_interrupted {
-        let out = hunted.out.to_string_lossy();
         let pages = outcome.defects.iter().map(|defect| format!("findings/{:03}/finding.md", defect.number));
-        let next: &[&str] = if outcome.defects.is_empty() {
-            &["status", &out]
+        see(pages.chain(["hunt.json".to_owned()]).map(|name| hunted.out.join(name)));
+        if outcome.defects.is_empty() {
+            Next::on("status", &hunted.out).tell(None);
         } else {
-            &["matrix", &out, "--answers", "--solver", "z3", "--solver", "cvc5"]
-        };
-        close(pages.chain(["hunt.json".to_owned()]).map(|name| hunted.out.join(name)), next);
+            Next::on("matrix --answers", &hunted.out)
+                .with("--solver", outcome.tally.answers.keys())
+                .tell(args.profiles.as_deref());
+        }
     }
     Ok(match outcome.defects.is_empty() {
         _ if is_interrupted => Status::Interrupted,

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use super::closing::close;
+use super::closing::{Next, see};
 use crate::config::parse_duration;
 use crate::exit::Status;
 use crate::job::matrix::{self as job, MatrixRequest};
@@ -82,6 +82,12 @@ pub fn run(args: &MatrixArgs, interrupt: &Interrupt, output: &mut dyn Write) -> 
     let matrix = job::run(&args.request(), interrupt)?;
     let text = if args.json { serde_json::to_string_pretty(&matrix)? + "\n" } else { matrix.markdown() };
     output.write_all(text.as_bytes()).context("cannot write the table")?;
-    args.out.iter().for_each(|out| close(["matrix.md", "matrix.png", "releases.png"].map(|name| out.join(name)), &[]));
+    if let Some(out) = &args.out {
+        see(["matrix.md", "matrix.png", "releases.png"].map(|name| out.join(name)));
+        if let Some((slow, quick)) = matrix.slow_and_quick() {
+            let next = Next::on("triage --out triaged", &args.defects[0]);
+            next.with("--target", [slow]).with("--reference", [quick]).tell(args.profiles.as_deref());
+        }
+    }
     Ok(if interrupt.is_set() { Status::Interrupted } else { Status::Done })
 }

@@ -136,12 +136,12 @@ impl Mutants {
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let (input, batch) = (args.strategy.input()?, args.batch.batch());
     for_each_script(input, batch.out.as_deref(), |file, out| {
-        // The mutants of a folder's `a.smt2` go into a folder `a`.
-        let out = out.map(|out| if file == input { out.to_owned() } else { out.with_extension("") });
+        // The mutants of a folder's `a.smt2` go into a folder `a.mutants`.
+        let out = out.map(|out| if file == input { out.to_owned() } else { out.with_extension("mutants") });
         let batch = Batch { out, ..batch.clone() };
         write(&args.strategy, &MutateRequest { file: file.to_owned(), dialect: args.dialect, batch })
     })?;
-    batch.out.iter().for_each(|out| close_scripts(out));
+    close_scripts(batch.out.as_deref());
     Ok(())
 }
 

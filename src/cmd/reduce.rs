@@ -5,7 +5,7 @@ use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use super::closing::close_scripts;
+use super::closing::{Next, see};
 use crate::config::parse_duration;
 use crate::console::say;
 use crate::exit::Status;
@@ -158,6 +158,9 @@ pub fn run(args: &ReduceArgs, interrupt: &Interrupt, output: &mut dyn Write) -> 
         writeln!(output, "{}", reduced.json()?)?;
     }
     say!("{}", reduced.words());
-    args.out.iter().filter(|_| !reduced.is_interrupted()).for_each(|out| close_scripts(out));
+    if let Some(out) = args.out.as_ref().filter(|_| !reduced.is_interrupted()) {
+        see([out.clone()]);
+        Next::on("matrix", out).with("--solver", [&args.target, &args.reference]).tell(args.profiles.as_deref());
+    }
     Ok(if reduced.is_interrupted() { Status::Interrupted } else { Status::Done })
 }

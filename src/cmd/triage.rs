@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use super::closing::close;
+use super::closing::{Next, see};
 use crate::config::parse_duration;
 use crate::exit::Status;
 use crate::job::triage::{self as job, Extent, TriageRequest};
@@ -46,7 +46,7 @@ pub struct TriageArgs {
     /// Another version of the target to try each defect on; may be repeated
     #[arg(long = "also", value_name = "SOLVER", help_heading = SOLVERS)]
     pub also: Vec<SolverSpec>,
-    /// The random seed of the target [default: its own]
+    /// The random seed of the target and its other versions [default: their own]
     #[arg(long, value_name = "N", help_heading = SOLVERS)]
     pub seed: Option<u32>,
     /// A file of further solver profiles
@@ -55,7 +55,7 @@ pub struct TriageArgs {
     /// CPU time within which the target must not answer [default: the run's, else 5s]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub limit: Option<Duration>,
-    /// CPU time of the confirming runs, at least the limit [default: four times the limit]
+    /// CPU time of the confirming runs, at least the limit [default: the run's, or four times --limit]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub confirm_limit: Option<Duration>,
     /// Start no new work after this much CPU time of the solvers; the list is written all the same
@@ -85,16 +85,17 @@ pub struct TriageArgs {
 
 impl TriageArgs {
     fn request(&self) -> anyhow::Result<TriageRequest> {
-        let usual = job::usual_settings(&self.inputs)?;
+        let is_named = self.target.is_some() && self.reference.is_some() && self.limit.is_some();
+        let usual = job::usual_settings(if is_named { &[] } else { &self.inputs })?;
         let or = |named: &Option<SolverSpec>, usual: &str| named.clone().map_or_else(|| SolverSpec::parse(usual), Ok);
         Ok(TriageRequest {
             inputs: self.inputs.clone(),
             out: self.out.clone(),
             target: or(&self.target, &usual.target)?.seeded(self.seed),
             reference: or(&self.reference, &usual.reference)?,
-            also: self.also.clone(),
+            also: self.also.iter().map(|solver| solver.seeded(self.seed)).collect(),
             limit: self.limit.unwrap_or(usual.limit),
-            confirm_limit: self.confirm_limit,
+            confirm_limit: self.confirm_limit.or(self.limit.is_none().then_some(usual.confirm.limit.max(usual.limit))),
             budget: self.budget,
             known: self.known.clone(),
             no_explain: self.no_explain,
@@ -114,9 +115,12 @@ pub fn run(args: &TriageArgs, interrupt: &Interrupt, output: &mut dyn Write) -> 
     let triage = job::run(&request, interrupt)?;
     let printed = if args.json { serde_json::to_string_pretty(&triage)? + "\n" } else { triage.markdown() };
     output.write_all(printed.as_bytes()).context("cannot print the list")?;
-    let (target, reference) = (request.target.to_string(), request.reference.to_string());
-    let next = ["matrix", &args.out.to_string_lossy(), "--solver", &target, "--solver", &reference, "--limit", "1m"];
-    close(job::pages(&triage, &args.out), if triage.defects.is_empty() { &[] } else { &next });
+    see(job::pages(&triage, &args.out));
+    if !triage.defects.is_empty() {
+        Next::on("matrix --limit 1m", &args.out)
+            .with("--solver", [&request.target, &request.reference])
+            .tell(args.profiles.as_deref());
+    }
     Ok(match () {
         () if interrupt.is_set() => Status::Interrupted,
         () if args.fail_on_defect && triage.confirmed() > 0 => Status::DefectsFound,

@@ -3,7 +3,7 @@
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
-use std::sync::LazyLock;
+use std::sync::OnceLock;
 
 use anyhow::Context as _;
 
@@ -20,6 +20,14 @@ pub(crate) fn load_theories(files: &[PathBuf]) -> anyhow::Result<()> {
     Ok(())
 }
 
+/// Standard input, once it was read.
+static STANDARD_INPUT: OnceLock<Result<Vec<u8>, io::ErrorKind>> = OnceLock::new();
+
+/// Makes `-` mean this text from now on, unless it was read already: what is resumed has the input that it began with.
+pub(crate) fn restore_standard_input(text: &str) {
+    STANDARD_INPUT.get_or_init(|| Ok(text.into()));
+}
+
 /// Whether a path means standard input.
 pub(crate) fn is_standard_input(file: &Path) -> bool {
     file.as_os_str() == "-"
@@ -27,10 +35,9 @@ pub(crate) fn is_standard_input(file: &Path) -> bool {
 
 /// Opens a file, or standard input. That is read once and kept, so it can be opened again as a file can.
 pub(crate) fn open(file: &Path) -> io::Result<Box<dyn Read + Send>> {
-    static STANDARD_INPUT: LazyLock<Result<Vec<u8>, io::ErrorKind>> =
-        LazyLock::new(|| all_of(io::stdin()).map_err(|error| error.kind()));
     if is_standard_input(file) {
-        return Ok(Box::new(STANDARD_INPUT.as_deref().map_err(|kind| *kind)?));
+        let kept = STANDARD_INPUT.get_or_init(|| all_of(io::stdin()).map_err(|error| error.kind()));
+        return Ok(Box::new(kept.as_deref().map_err(|kind| *kind)?));
     }
     if file.is_dir() {
         return Err(io::Error::new(io::ErrorKind::IsADirectory, "expected one file, not a folder"));

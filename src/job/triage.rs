@@ -14,10 +14,13 @@ use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
+use anyhow::Context;
+
 use crate::config::{Config, Settings};
 use crate::exit::NotWritten;
 use crate::job::recorded::recorded;
 use crate::oracle::prover::Prover;
+use crate::record::names;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
 use crate::triage::overview::Triage;
@@ -78,10 +81,10 @@ pub enum Extent {
 /// Where solvers and limit come from if the user names none: the first run among the inputs, else the paper.
 ///
 /// # Errors
-/// None but by a fault of ours: the defaults are a valid configuration.
+/// That run's configuration is damaged.
 pub fn usual_settings(inputs: &[PathBuf]) -> anyhow::Result<Config> {
-    match inputs.iter().find_map(|input| recorded(input).ok()) {
-        Some((config, _)) => Ok(config),
+    match inputs.iter().find(|input| input.join(names::CONFIG).is_file()) {
+        Some(run) => Ok(recorded(run).context("name --target, --reference and --limit to do without the run's")?.0),
         None => Ok(Config::resolve(Settings::default())?),
     }
 }

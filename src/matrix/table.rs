@@ -16,6 +16,14 @@ impl Matrix {
         out
     }
 
+    /// A solver that is slow on some instance, and one that answers it: the last of each.
+    pub fn slow_and_quick(&self) -> Option<(&str, &str)> {
+        self.rows.iter().find_map(|row| {
+            let last = |verdict| self.solvers.get(row.cells.iter().rposition(|cell| cell.verdict == verdict)?);
+            Some((last(Verdict::Slow)?.as_str(), last(Verdict::Answers)?.as_str()))
+        })
+    }
+
     fn write(&self, out: &mut String) -> std::fmt::Result {
         writeln!(
             out,

@@ -135,8 +135,8 @@ impl Issue<'_> {
 
     /// What older versions of the target say of it; none if no older one was asked.
     fn regression(&self) -> Option<Regression> {
-        let parsed = |name: &str| SolverSpec::parse(name).ok().filter(|spec| spec.options.is_empty());
-        let target = parsed(&self.confirmed.target)?;
+        let target = SolverSpec::parse(&self.confirmed.target).ok()?;
+        let parsed = |name: &str| SolverSpec::parse(name).ok().filter(|spec| spec.options == target.options);
         let mut older: Vec<(Version, &Cell)> = self
             .asked()
             .filter_map(|(name, cell)| Some((parsed(name).filter(|spec| spec.name == target.name)?.version?, cell)))

@@ -69,7 +69,7 @@ fn many_scripts_are_without_what_nearly_all_hold_otherwise() {
     let plain = StringGenerator::new(Parameters { depth: 4, ..Parameters::default() }, &fragment);
     let swarm = Swarm::new(&fragment, 1);
     let share = |generator: &dyn Generator| {
-        let holds = |slot: &u32| contents(&generator.generate(&mut rng_for(1, 0, *slot))).0.contains("str.++");
+        let holds = |slot: &u32| contents(&generator.generate(&mut rng_for(1, 0, *slot))).0.contains("str.substr");
         (0..300).filter(holds).count()
     };
     let (before, now) = (share(&plain), share(&swarm));

@@ -15,6 +15,7 @@ use crate::exit::NotWritten;
 use crate::hunt::choices::StrategyName;
 use crate::hunt::outcome::{Outcome, names};
 use crate::hunt::seeds::Seeds;
+use crate::job::input;
 use crate::oracle::prover::{InstalledProver, Prover};
 use crate::record::{RecordError, RunDirectory, names as record_names, read_json, write_atomically};
 
@@ -30,6 +31,9 @@ struct Recorded {
     files: usize,
     /// Of their names.
     fingerprint: String,
+    /// The seed that came on standard input, if one did.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    standard_input: Option<String>,
     /// What the solvers said that their versions are, by name.
     versions: BTreeMap<String, String>,
     /// The arguments.
@@ -95,6 +99,7 @@ impl Asked {
         let text = fs::read_to_string(&file).with_context(|| format!("cannot read {}", file.display()))?;
         let recorded: Recorded = toml::from_str(&text).with_context(|| format!("{} is damaged", file.display()))?;
         let before = read_json::<Outcome>(&out.join(names::HUNT))?.unwrap_or_default();
+        recorded.standard_input.iter().for_each(|text| input::restore_standard_input(text));
         let seeds = seeds_of(&recorded.folder, &recorded.arguments)?;
         ensure!(
             (seeds.count(), seeds.fingerprint()) == (recorded.files, recorded.fingerprint.clone()),
@@ -141,6 +146,8 @@ impl Asked {
             ensure!(is_free(&out), "{} exists already: another hunt began in it meanwhile", out.display());
             (Outcome::default(), alone)
         };
+        let piped = args.seeds.iter().find(|path| input::is_standard_input(path));
+        let standard_input = piped.map(|path| input::read(path)).transpose()?;
         let mut arguments = args.clone();
         // Read again, perhaps, by a process that starts elsewhere.
         for path in
@@ -155,6 +162,7 @@ impl Asked {
             folder,
             files: seeds.count(),
             fingerprint: seeds.fingerprint(),
+            standard_input,
             versions,
             arguments,
         };
