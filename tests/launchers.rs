@@ -223,7 +223,7 @@ fn one_script_for_each_operator() -> BTreeMap<String, Script> {
 fn every_operator_that_a_profile_admits_is_read() {
     let scripts = one_script_for_each_operator();
     let mut refused = Vec::new();
-    for name in LAUNCHED.into_iter().chain(["cvc5@1.0.9", "z3@5.4.1"]) {
+    for name in LAUNCHED.into_iter().chain(["cvc5@1.0.9", "z3@5.4.1", "yices"]) {
         let solver = solver(name);
         let fragment = readable_fragment(&[&solver.profile]).expect("known names");
         let has = |script: &Script, term| match script.terms.head(term) {

@@ -124,6 +124,11 @@ fn a_child_that_leaves_the_group_dies_with_the_run() {
 }
 
 #[test]
+fn the_kernels_inexact_limit_stays_well_behind_a_long_limit_of_ours() {
+    assert_eq!(run_within(shell("ulimit -St"), &Limits::cpu(2400.0)).stdout_text().trim(), "3602");
+}
+
+#[test]
 fn a_process_out_of_memory_is_told_from_other_failures() {
     let script = "kept = []\nwhile True: kept.append(bytearray(4 << 20))";
     let run = run_within(python(script), &Limits { memory_bytes: 300_000_000, ..patient() });

@@ -26,6 +26,9 @@ const STACK_BYTES: usize = 64 << 10;
 /// Seconds beyond the limit at which the kernel stops a process by itself: a backstop, since `RLIMIT_CPU` counts whole
 /// seconds and fires early.
 const CPU_BACKSTOP_SECONDS: f64 = 2.0;
+/// The backstop also grows with the limit. The kernel counts clock ticks, which run ahead of the exact time on a busy machine,
+/// and a solver that aborts on `SIGXCPU`, as cvc5 does, would seem to crash shortly before its limit.
+const CPU_BACKSTOP_FACTOR: f64 = 1.5;
 
 /// How often, and at what distance, a busy executable is tried.
 const BUSY_ATTEMPTS: u32 = 50;
@@ -209,7 +212,7 @@ fn rlimits(limits: &Limits, brand: Option<Brand>) -> Rlimits {
         libc::rlimit { rlim_cur: value, rlim_max: value }
     };
     let cpu = if limits.cpu_seconds.is_finite() {
-        let soft = (limits.cpu_seconds.ceil() + CPU_BACKSTOP_SECONDS) as u64;
+        let soft = ((CPU_BACKSTOP_FACTOR * limits.cpu_seconds).ceil() + CPU_BACKSTOP_SECONDS) as u64;
         // The hard limit, a second later, is SIGKILL: for those that handle SIGXCPU.
         libc::rlimit { rlim_cur: soft, rlim_max: soft + 1 }
     } else {
