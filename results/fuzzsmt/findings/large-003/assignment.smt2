@@ -1,0 +1,3 @@
+(
+  (define-fun a () (_ BitVec 1) #b1)
+)

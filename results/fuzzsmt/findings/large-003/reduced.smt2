@@ -1,0 +1,5 @@
+(set-option :produce-models true)
+(declare-fun a () (_ BitVec 1))
+(assert (distinct #b0 a))
+(check-sat)
+(get-model)

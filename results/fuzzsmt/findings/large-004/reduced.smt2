@@ -1,0 +1,5 @@
+(set-option :produce-models true)
+(declare-fun a () (_ BitVec 4))
+(assert (bvugt a #x0))
+(check-sat)
+(get-model)

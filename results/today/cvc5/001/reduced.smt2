@@ -1,0 +1,3 @@
+(declare-fun a () String)
+(assert (= (str.to_int (str.++ a "1")) 0))
+(check-sat)

@@ -1,0 +1,5 @@
+(declare-fun a () String)
+(declare-fun b () String)
+(assert (distinct (str.++ a b) (str.++ b a)))
+(assert (= (str.++ a b) (str.++ b "b")))
+(check-sat)

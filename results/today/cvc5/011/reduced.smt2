@@ -1,0 +1,5 @@
+(declare-fun a () String)
+(declare-fun b () String)
+(assert (str.prefixof a (str.++ "b" a)))
+(assert (str.prefixof (str.++ b "a") a))
+(check-sat)

@@ -1,0 +1,2 @@
+(assert (str.< "0" "a"))
+(check-sat)

@@ -1,0 +1,3 @@
+(declare-fun a () Int)
+(assert (= "a" (str.++ "a" (int.to.str a))))
+(check-sat)

@@ -1,0 +1,3 @@
+(declare-fun a () String)
+(assert (= (str.indexof (str.++ a "a") a 0) 1))
+(check-sat)

@@ -1,0 +1,5 @@
+(declare-fun a () Int)
+(declare-fun b () String)
+(assert (str.contains (str.from_code a) "a"))
+(assert (str.prefixof b "a"))
+(check-sat)

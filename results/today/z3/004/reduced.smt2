@@ -1,0 +1,6 @@
+(declare-fun a () String)
+(declare-fun b () Int)
+(declare-fun c () String)
+(assert (str.prefixof a "a"))
+(assert (str.suffixof (str.from_int b) c))
+(check-sat)

@@ -1,0 +1,5 @@
+(declare-fun a () String)
+(declare-fun b () String)
+(declare-fun c () Int)
+(assert (= "a" (str.from_code (str.indexof a b c))))
+(check-sat)

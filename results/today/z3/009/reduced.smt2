@@ -1,0 +1,5 @@
+(declare-fun a () Int)
+(declare-fun b () String)
+(assert (str.< "" b))
+(assert (str.prefixof b (str.from_int a)))
+(check-sat)

@@ -1,0 +1,6 @@
+(declare-fun a () String)
+(declare-fun b () String)
+(assert (str.is_digit a))
+(assert (str.prefixof b "a"))
+(assert (str.contains "u7" a))
+(check-sat)

@@ -1,0 +1,5 @@
+(declare-fun a () String)
+(declare-fun b () Int)
+(assert (not (str.in_re (str.replace "" a "a") (str.to_re "a"))))
+(assert (= b (str.indexof "a" a b)))
+(check-sat)
