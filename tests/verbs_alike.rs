@@ -102,3 +102,18 @@ fn a_seed_reaches_the_solver_in_its_own_spelling_unless_the_run_has_another() {
     assert!(command(None).contains("smt.random_seed=7") && !command(None).contains("random-seed"), "{}", command(None));
     assert!(command(Some(2)).contains("smt.random_seed=2") && !command(Some(2)).contains("seed=7"));
 }
+
+#[test]
+fn setup_runs_no_python_file_of_the_working_folder() {
+    let folder = folder();
+    for module in ["pip.py", "zipfile.py"] {
+        fs::write(folder.path().join(module), "raise SystemExit(9)").expect("room");
+    }
+    let mut program = Command::cargo_bin("mulstringfuzz").expect("the program");
+    program
+        .args(["setup", "bitwuzla@0.10.0"])
+        .env("MULSTRINGFUZZ_CACHE", folder.path().join("cache"))
+        .current_dir(&folder)
+        .assert()
+        .success();
+}

@@ -130,7 +130,7 @@ mod tests {
     fn what_a_profile_cannot_be_like_is_said_with_file_and_line() {
         let later = "[[solver]]\nname = \"a\"\nlike = \"b\"\n[[solver]]\nname = \"b\"\nlike = \"cvc4\"\n";
         let cases = [
-            (later, "no solver of this name stands before it; known there: bitwuzla, boolector, cvc4,"),
+            (later, "no solver of this name stands before it; known there: bitwuzla, bitwuzla-gcov, boolector,"),
             ("[[solver]]\nname = \"a\"\nlike = \"a\"\n", "no solver of this name stands before it"),
             ("[[solver]]\nname = \"a\"\nlike = 4\n", "`like` must be a string"),
             ("[[solver]]\nname = \"a\"\nlike = \"cvc4@new\"\n", "is not a version"),

@@ -13,7 +13,6 @@ use std::path::{Path, PathBuf};
 use super::c_source::CSource;
 use super::pypi::hash_text;
 use super::{ProvisionError, Setup, Step, record, tool};
-use crate::solver::process::Command;
 use crate::solver::profile::Launcher;
 
 /// The folder of launchers in an unpacked package.
@@ -160,7 +159,7 @@ fn contains(bytes: &[u8], name: &str) -> bool {
 /// may be a shell script that looks for it, in each run.
 fn first_line(setup: &Setup<'_>, name: &str) -> Result<String, ProvisionError> {
     let purpose = format!("run {name}");
-    let command = Command::new(tool::find("python3", &purpose)?).args(["-c", "import sys; print(sys.executable)"]);
+    let command = tool::python(&purpose)?.args(["-c", "import sys; print(sys.executable)"]);
     let printed = tool::succeed(command, &purpose, setup.interrupt)?.stdout_text();
     let python = printed.trim();
     let line = format!("#!{python} {PYTHON_FLAGS}");

@@ -9,7 +9,6 @@ use serde::Deserialize;
 
 use super::{Cache, ProvisionError, Setup, Step, provide, record, tool};
 use crate::solver::installed::Solver;
-use crate::solver::process::Command;
 use crate::solver::profile::{ProfileError, Profiles, SolverSpec, Version};
 
 /// The built-in profiles and those of `file`. A solver whose releases are followed has the version that `setup` found last,
@@ -77,7 +76,7 @@ struct Metadata {
 /// The newest release that has a wheel for this machine.
 fn newest_release(package: &str, setup: &Setup<'_>) -> Result<Version, ProvisionError> {
     let purpose = format!("ask for the newest release of {package}");
-    let command = Command::new(tool::find("python3", &purpose)?)
+    let command = tool::python(&purpose)?
         .args(["-m", "pip", "--disable-pip-version-check", "--quiet", "install", "--dry-run", "--ignore-installed"])
         .args(["--no-deps", "--only-binary=:all:", "--report", "-"])
         .arg(package);

@@ -8,7 +8,6 @@ use std::path::{Path, PathBuf};
 use sha2::{Digest, Sha256};
 
 use super::{Cache, ProvisionError, Setup, Step, launcher, record, tool};
-use crate::solver::process::Command;
 use crate::solver::profile::{Launcher, Profile};
 
 /// The two kinds of package.
@@ -94,7 +93,7 @@ pub(super) fn download(
     kind: Kind,
 ) -> Result<Download, ProvisionError> {
     let purpose = format!("download {package} {release}");
-    let python = tool::find("python3", &purpose)?;
+    let python = tool::python(&purpose)?;
     (setup.progress)(Step::Stage(&format!("downloading {package} {release} ({})", kind.name())));
     let folder = setup.cache.temporary()?;
     let pinned = setup.profiles.pin(package, release, kind.name());
@@ -105,7 +104,7 @@ pub(super) fn download(
     let requirements = folder.path().join("requirements.txt");
     fs::write(&requirements, requirement).map_err(|source| ProvisionError::files(&requirements, source))?;
     let files = folder.path().join("files");
-    let mut command = Command::new(python)
+    let mut command = python
         .args(["-m", "pip", "--disable-pip-version-check", "--quiet", "download", "--no-deps", "--progress-bar=off"])
         .arg("--dest")
         .arg(&files)
@@ -193,7 +192,7 @@ with tarfile.open(sys.argv[1]) as archive:
 /// Unpacks a wheel or a source distribution into `folder`, and writes nowhere else.
 pub(super) fn unpack(setup: &Setup<'_>, file: &Path, folder: &Path, kind: Kind) -> Result<(), ProvisionError> {
     let purpose = format!("unpack {}", file.file_name().unwrap_or_default().display());
-    let python = Command::new(tool::find("python3", &purpose)?);
+    let python = tool::python(&purpose)?;
     let command = match kind {
         // It takes what leads out of the folder from names, and makes no links.
         Kind::Wheel => python.args(["-m", "zipfile", "-e"]),

@@ -35,6 +35,12 @@ pub(super) fn find(program: &str, purpose: &str) -> Result<PathBuf, ProvisionErr
     })
 }
 
+/// A command of Python, for absolute paths. It starts outside the user's working folder, because it would import modules from
+/// there, and those files may be anybody's.
+pub(super) fn python(purpose: &str) -> Result<Command, ProvisionError> {
+    Ok(Command::new(find("python3", purpose)?).in_folder("/"))
+}
+
 /// Runs `command`, which is to `purpose`, and returns its run if it succeeded.
 pub(super) fn succeed(command: Command, purpose: &str, interrupt: &Interrupt) -> Result<Run, ProvisionError> {
     let run = run(command, &Limits::wall(PATIENCE_SECONDS), interrupt)?;
