@@ -80,7 +80,9 @@ impl Hostile {
         assert_eq!(self.alive(), BTreeSet::new(), "{said}");
         drop(scratch);
         assert!(!folder.exists(), "{said}");
-        assert_eq!(Held::now(), held, "{said}");
+        let now = Held::now();
+        assert_eq!((now.descriptors, now.threads), (held.descriptors, held.threads), "{said}");
+        assert_eq!(held.new_children(), BTreeSet::new(), "{said}");
         ended
     }
 }
@@ -105,6 +107,11 @@ impl Held {
             threads: count("/proc/self/task"),
             children: children.split_whitespace().map(str::to_owned).collect(),
         }
+    }
+
+    /// The children that came since. Orphans of an earlier test may have gone meanwhile.
+    fn new_children(&self) -> BTreeSet<String> {
+        Held::now().children.into_iter().filter(|child| !self.children.contains(child)).collect()
     }
 }
 
@@ -255,7 +262,7 @@ fn runs_beside_each_other_end_their_own_processes_only() {
             });
         }
     });
-    assert_eq!((hostile.alive(), Held::now().children), (BTreeSet::new(), held.children));
+    assert_eq!((hostile.alive(), held.new_children()), (BTreeSet::new(), BTreeSet::new()));
 }
 
 /// Runs this file again, with one of the tests below that do nothing otherwise.
@@ -361,7 +368,8 @@ fn a_matrix_of_a_hostile_solver_has_the_right_verdicts_and_leaves_nothing() {
     }
     // Without `exec`: a wrapper.
     let mode = r#"mode=$(sed -n 's/.*"mode-\([a-z-]*\)".*/\1/p' "$1")"#;
-    let does = format!("{mode}\n{} $mode", hostile.program().display());
+    // A slow machine would use its second up before it has written the gigabyte that a run may.
+    let does = format!("{mode}\nulimit -f 2048\n{} $mode", hostile.program().display());
     fs::write(folder.path().join("own.toml"), solver_that(folder.path(), "mine", &does)).expect("a file");
     let output = std::process::Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"))
         .current_dir(folder.path())
