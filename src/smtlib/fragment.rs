@@ -127,7 +127,7 @@ impl Fragment {
     /// The fragment of the paper's pair, `z3str3` 4.8.10 and CVC4 1.6, in `QF_S` and SMT-LIB 2.5.
     ///
     /// # Panics
-    /// If the built-in theories lose an operator of [`REJECTED_BY_PAPER_PAIR`], which a test excludes.
+    /// If the built-in theories lose an operator of `REJECTED_BY_PAPER_PAIR`, which a test excludes.
     pub fn paper() -> Fragment {
         let mut rejected = OperatorSet::from_names(REJECTED_BY_PAPER_PAIR).expect("the names are in the table");
         rejected.extend(beyond_the_standard());
