@@ -245,12 +245,14 @@ impl Build {
 
     /// Removes what neither linking nor coverage needs: objects that are in archives, make's stamps, the header.
     fn clean(&self) -> Result<(), ProvisionError> {
-        let inputs: Vec<_> = self.link_inputs()?.into_iter().map(|input| self.work().join(input)).collect();
+        // CMake names objects by way of `..`, so only resolved paths can be compared.
+        let resolved = |path: &Path| path.canonicalize().ok();
+        let inputs: Vec<_> = self.link_inputs()?.iter().map(|input| resolved(&self.work().join(input))).collect();
         for file in record::files(&self.work()) {
             let stamp = has_extension(&file, &["node", "gch"]) || file.to_string_lossy().ends_with("-pch.gcno");
             // What CMake's makefiles linked with the compiler's own runtime would be taken for ours.
             let linked = file == self.work().join("z3");
-            if stamp || linked || (has_extension(&file, &["o"]) && !inputs.contains(&file)) {
+            if stamp || linked || (has_extension(&file, &["o"]) && !inputs.contains(&resolved(&file))) {
                 fs::remove_file(&file).map_err(|source| ProvisionError::files(&file, source))?;
             }
         }
@@ -296,4 +298,24 @@ impl Build {
 
 fn has_extension(file: &Path, extensions: &[&str]) -> bool {
     file.extension().is_some_and(|extension| extensions.iter().any(|wanted| extension == *wanted))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cleaning_keeps_every_object_that_cmake_links() {
+        let folder = tempfile::tempdir().expect("a folder");
+        let state = State { generator: Generator::CMake, ..State::default() };
+        let build = Build { folder: folder.path().to_owned(), state };
+        let files = ["src/shell/CMakeFiles/shell.dir/objects1.rsp", "src/util/linked.o", "src/util/spare.o"];
+        let files = files.map(|name| build.work().join(name));
+        for file in &files {
+            fs::create_dir_all(file.parent().expect("a folder")).expect("room");
+            fs::write(file, "../util/linked.o").expect("room");
+        }
+        build.clean().expect("cleaned");
+        assert_eq!(files.map(|file| file.exists()), [true, true, false]);
+    }
 }
