@@ -4,6 +4,7 @@
 //! and renamed into it, a build continues where it was interrupted, and a solver counts as installed only once it has
 //! told its version and solved a small script.
 
+mod archive;
 mod c_source;
 mod crates;
 mod debian;

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use super::pypi::{self, Kind};
+use super::archive::{self, Kind};
 use super::{ProvisionError, Setup, Step, record, tool};
 use crate::solver::process::Command;
 
@@ -24,8 +24,8 @@ pub(super) fn unpack(setup: &Setup<'_>, name: &str, version: &str, parent: &Path
         exit: "no file came".to_owned(),
         output: format!("expected {file} below {}; set CARGO_HOME to Cargo's folder", downloads.display()),
     })?;
-    pypi::check_hash(setup, &file, setup.profiles.pin(name, version, KIND), &pypi::hash_file(&archive)?)?;
-    pypi::unpack(setup, &archive, parent, Kind::Source)?;
+    archive::check_hash(setup, &file, setup.profiles.pin(name, version, KIND), &archive::hash_file(&archive)?)?;
+    archive::unpack(setup, &archive, parent, Kind::Source)?;
     let unpacked = parent.join(format!("{name}-{version}"));
     fs::rename(&unpacked, parent.join(name)).map_err(|source| ProvisionError::files(&unpacked, source))
 }

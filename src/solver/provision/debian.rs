@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::pypi::move_into_place;
+use super::archive::move_into_place;
 use super::{Cache, ProvisionError, Setup, Step, record, tool};
 use crate::solver::process::{Command, find_program};
 use crate::solver::profile::{Profile, Version};

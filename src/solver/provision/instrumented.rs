@@ -20,10 +20,10 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use super::archive::{self, Kind, hash_text};
 use super::c_source::{CSource, RUNTIME};
-use super::pypi::{self, Kind, hash_text};
 use super::record::{self, Installed};
-use super::{Cache, ProvisionError, Setup, Step, tool};
+use super::{Cache, ProvisionError, Setup, Step, pypi, tool};
 use crate::solver::process::{Command, Scratch};
 use crate::solver::profile::{CounterSource, Profile};
 
@@ -159,7 +159,7 @@ impl Build {
         let download = pypi::download(setup, package, release, Kind::Source)?;
         (setup.progress)(Step::Stage(&format!("unpacking and configuring {package} {release}")));
         let unpacked = setup.cache.temporary()?;
-        pypi::unpack(setup, &download.file, unpacked.path(), Kind::Source)?;
+        archive::unpack(setup, &download.file, unpacked.path(), Kind::Source)?;
         // The archive holds one folder, named after the package.
         let inner = fs::read_dir(unpacked.path())
             .ok()

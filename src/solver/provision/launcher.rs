@@ -10,8 +10,8 @@ use std::io;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
+use super::archive::hash_text;
 use super::c_source::CSource;
-use super::pypi::hash_text;
 use super::{ProvisionError, Setup, Step, record, tool};
 use crate::solver::profile::Launcher;
 

@@ -4,8 +4,8 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
+use super::archive::hash_text;
 use super::c_source::PRELOAD;
-use super::pypi::hash_text;
 use super::{ProvisionError, tool};
 use crate::solver::process::{Command, Interrupt};
 

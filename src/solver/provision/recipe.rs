@@ -4,8 +4,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use super::archive::{self, hash_text};
 use super::c_source::RUNTIME;
-use super::pypi::{self, hash_text};
 use super::record::{self, Installed};
 use super::{Cache, ProvisionError, Setup, Step, crates, debian, tool};
 use crate::solver::process::Command;
@@ -97,7 +97,7 @@ impl Ingredients {
             fs::remove_dir_all(folder).map_err(|source| ProvisionError::files(folder, source))?;
         }
         setup.cache.make("builds")?;
-        pypi::move_into_place(new, folder)
+        archive::move_into_place(new, folder)
     }
 }
 

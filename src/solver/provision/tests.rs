@@ -191,7 +191,7 @@ fn archives_write_nothing_outside_of_their_folder() {
     );
     fs::create_dir(&home).expect("a folder");
     let before = files(scratch.path());
-    pypi::unpack(&setup, &wheel, &home, pypi::Kind::Wheel).expect("what is outside is put inside");
+    archive::unpack(&setup, &wheel, &home, archive::Kind::Wheel).expect("what is outside is put inside");
     let outside =
         |names: Vec<String>| -> Vec<String> { names.into_iter().filter(|name| !name.starts_with("home/")).collect() };
     assert_eq!(outside(files(scratch.path())), before);
@@ -203,11 +203,11 @@ fn archives_write_nothing_outside_of_their_folder() {
     ] {
         let file = archive(scratch.path(), name, tar, &members);
         let before = files(scratch.path());
-        let refused = pypi::unpack(&setup, &file, &home, pypi::Kind::Source);
+        let refused = archive::unpack(&setup, &file, &home, archive::Kind::Source);
         assert!(matches!(refused, Err(ProvisionError::ToolFailed { .. })), "{name}: {refused:?}");
         assert_eq!(outside(files(scratch.path())), outside(before), "{name}");
     }
     let good = archive(scratch.path(), "good.tar.gz", tar, "add('package/file', 'x')");
-    pypi::unpack(&setup, &good, &home, pypi::Kind::Source).expect("it is sound");
+    archive::unpack(&setup, &good, &home, archive::Kind::Source).expect("it is sound");
     assert!(home.join("package/file").is_file());
 }
