@@ -61,6 +61,8 @@ pub trait Learn: Sync {
 struct Distinct {
     /// The reduced script of the individual that it was learned of last.
     core: Script,
+    /// Its operators, apart from connectives.
+    operators: BTreeSet<&'static str>,
     /// All individuals that it was learned of.
     ids: Vec<u32>,
 }
@@ -105,7 +107,7 @@ impl Knowledge {
             };
             let mut ids: Vec<u32> = self.distinct.extract_if(.., same).flat_map(|other| other.ids).collect();
             ids.push(lesson.id);
-            self.distinct.push(Distinct { core, ids });
+            self.distinct.push(Distinct { operators: core.telling_operators(), core, ids });
         }
         self.patterns.extend(learned);
         self.studied.insert(lesson.id);
@@ -127,7 +129,7 @@ impl Knowledge {
     /// indices, and cores of which it has all operators. The latter count for defects without a pattern, too.
     fn resemblances(&self, script: &Script) -> usize {
         let operators = script.telling_operators();
-        let cores = self.distinct.iter().filter(|each| each.core.telling_operators().is_subset(&operators));
+        let cores = self.distinct.iter().filter(|each| each.operators.is_subset(&operators));
         cores.count() + self.patterns.iter().filter(|pattern| pattern.is_resembled_in(script)).count()
     }
 

@@ -228,8 +228,7 @@ pub fn run(args: &HuntArgs, interrupt: &Interrupt, output: &mut dyn Write) -> an
         return Err(SolverUnusable(why).into());
     }
     if !is_interrupted {
-        let pages = outcome.defects.iter().map(|defect| format!("findings/{:03}/finding.md", defect.number));
-        see(pages.chain(["hunt.json".to_owned()]).map(|name| hunted.out.join(name)));
+        see(outcome.pages(&hunted.out));
         if outcome.defects.is_empty() {
             Next::on("status", &hunted.out).tell(None);
         } else {

@@ -18,6 +18,8 @@ pub mod names {
     pub const CONFIG: &str = "hunt.toml";
     /// `NNN`, a folder for each defect.
     pub const FINDINGS: &str = "findings";
+    /// A defect's report.
+    pub const REPORT: &str = "finding.md";
     /// The findings by kind, logic and number of options, as tables.
     pub const TABLES: &str = "tables.md";
     /// A defect's instance as it was found.
@@ -127,6 +129,12 @@ pub struct Defect {
 }
 
 impl Outcome {
+    /// The files worth opening in the hunt's folder `out`: each defect's report, then the numbers.
+    pub fn pages(&self, out: &Path) -> Vec<PathBuf> {
+        let report = |defect: &Defect| out.join(names::FINDINGS).join(&defect.number).join(names::REPORT);
+        self.defects.iter().map(report).chain([out.join(names::HUNT)]).collect()
+    }
+
     /// One defect, found on the last of so many instances.
     #[cfg(test)]
     pub(crate) fn of_one(kind: Kind, instances: u64, solver_seconds: f64) -> Outcome {

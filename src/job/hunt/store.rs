@@ -288,7 +288,7 @@ impl<'a> Store<'a> {
         if !assignment.is_empty() {
             write(&folder, "assignment.smt2", &assignment)?;
         }
-        write(&folder, "finding.md", &markdown(found, &texts))?;
+        write(&folder, names::REPORT, &markdown(found, &texts))?;
         let mut json = serde_json::json!({ "defect": defect, "testimonies": testimonies });
         if let Some(seen) = seen {
             json["seen"] = serde_json::to_value(seen)?;
