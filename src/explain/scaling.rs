@@ -3,6 +3,7 @@
 
 mod assertions;
 mod terms;
+mod widths;
 
 #[cfg(test)]
 mod tests;
@@ -29,12 +30,14 @@ pub enum Dimension {
     /// The arguments of operators that take any number of them, such as `str.++`: again and again, or the first few. Not
     /// of connectives, nor of `-`, nor of what must stay linear. Size: such arguments of all terms together.
     Arguments,
+    /// The width of every bit-vector of more than one bit, with its literals, slices and extensions. Size: the largest width.
+    Widths,
 }
 
 impl Dimension {
     /// All dimensions, in the order of reports.
-    pub const ALL: [Dimension; 4] =
-        [Dimension::StringLengths, Dimension::Integers, Dimension::Assertions, Dimension::Arguments];
+    pub const ALL: [Dimension; 5] =
+        [Dimension::StringLengths, Dimension::Integers, Dimension::Assertions, Dimension::Arguments, Dimension::Widths];
 
     /// What its size counts.
     pub fn title(self) -> &'static str {
@@ -43,6 +46,7 @@ impl Dimension {
             Dimension::Integers => "largest integer constant",
             Dimension::Assertions => "assertions",
             Dimension::Arguments => "arguments of n-ary operators",
+            Dimension::Widths => "bits of the widest bit-vector",
         }
     }
 
@@ -53,6 +57,7 @@ impl Dimension {
             Dimension::Integers => "integers",
             Dimension::Assertions => "assertions",
             Dimension::Arguments => "arguments",
+            Dimension::Widths => "widths",
         }
     }
 
@@ -61,6 +66,9 @@ impl Dimension {
         match self {
             Dimension::StringLengths | Dimension::Integers => {
                 &[(0, 1), (1, 4), (1, 2), (3, 4), (1, 1), (3, 2), (2, 1), (3, 1), (4, 1), (6, 1), (8, 1)]
+            }
+            Dimension::Widths => {
+                &[(1, 16), (1, 8), (3, 16), (1, 4), (3, 8), (1, 2), (3, 4), (1, 1), (2, 1), (3, 1), (4, 1)]
             }
             Dimension::Assertions => &[(1, 1), (2, 1), (3, 1), (4, 1), (6, 1), (8, 1)],
             Dimension::Arguments => &[(1, 4), (1, 2), (1, 1), (2, 1), (3, 1), (4, 1), (6, 1), (8, 1)],
@@ -104,6 +112,7 @@ fn copy(script: &Script, dimension: Dimension, (numerator, denominator): (u32, u
         Dimension::StringLengths => terms::scale_strings(&mut copy, factor),
         Dimension::Integers => terms::scale_integers(&mut copy, factor),
         Dimension::Arguments => terms::scale_arguments(&mut copy, factor),
+        Dimension::Widths => widths::scale(&mut copy, factor),
         Dimension::Assertions => assertions::repeat(&mut copy, numerator),
     }?;
     Some(Scaled { factor: f64::from(numerator) / f64::from(denominator), size, script: copy })

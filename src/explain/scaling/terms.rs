@@ -15,7 +15,7 @@ pub(super) struct Factor {
 
 impl Factor {
     /// A number of things, scaled and rounded.
-    fn of(self, count: usize) -> usize {
+    pub(super) fn of(self, count: usize) -> usize {
         let (numerator, denominator) = (self.numerator as usize, self.denominator as usize);
         (count.saturating_mul(numerator) + denominator / 2) / denominator
     }

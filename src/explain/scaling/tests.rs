@@ -3,12 +3,13 @@
 use proptest::prelude::*;
 
 use super::*;
-use crate::generator::{Generator, Parameters, StringGenerator};
+use crate::generator::{Generator, Parameters, StringGenerator, grammar};
 use crate::random::rng_for;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::parser::{ParseOptions, parse};
 use crate::smtlib::printer::{PrintOptions, print};
+use crate::smtlib::term::TermId;
 
 fn parsed(text: &str, dialect: Dialect) -> Script {
     parse(text, "test", &ParseOptions { dialect: Some(dialect) }).unwrap_or_else(|error| panic!("{error}\n{text}"))
@@ -80,8 +81,52 @@ fn what_a_script_says_of_its_status_goes() {
     assert_eq!((empty.assertions().count(), empty.declarations().count()), (0, 3));
 }
 
+/// The assertion about `a` of 8 bits and `b` of 5 bits, with all widths scaled.
+fn at_width(assertion: &str, factor: f64) -> Option<String> {
+    let text = format!("(declare-fun a () (_ BitVec 8))(declare-fun b () (_ BitVec 5))(assert {assertion})");
+    let copy =
+        scaled(&parsed(&text, Dialect::SmtLib26), Dimension::Widths).into_iter().find(|it| it.factor == factor)?;
+    let text = print(&copy.script, Dialect::SmtLib26, &PrintOptions::default()).expect("printable");
+    text.lines().find_map(|line| line.strip_prefix("(assert ")?.strip_suffix(')')).map(str::to_owned)
+}
+
+#[test]
+fn special_numbers_stay_special_at_other_widths() {
+    let special = "(distinct a #x00 #x01 #xff #x80 #x7f)";
+    assert_eq!(at_width(special, 0.5).unwrap(), "(distinct a #b0000 #b0001 #b1111 #b1000 #b0111)");
+    assert_eq!(at_width("(distinct b #b00001 #b01111)", 2.0).unwrap(), "(distinct b #b0000000001 #b0111111111)");
+}
+
+#[test]
+fn slices_and_extensions_follow_the_widths_and_single_bits_stay() {
+    for (assertion, doubled) in [
+        ("(= b ((_ extract 6 2) a))", "(= b ((_ extract 13 4) a))"),
+        ("(= a ((_ sign_extend 3) b))", "(= a ((_ sign_extend 6) b))"),
+        ("(= (bvcomp a a) ((_ extract 4 4) b))", "(= (bvcomp a a) ((_ extract 8 8) b))"),
+        ("(= #b000000 (concat b #b1))", "(= #b000000000000 ((_ zero_extend 1) (concat b #b1)))"),
+    ] {
+        assert_eq!(at_width(assertion, 2.0).unwrap(), doubled);
+    }
+    assert_eq!(at_width("(fp.isNaN (fp #b0 a b))", 2.0), None, "the widths decide the sort");
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { cases: 60, ..ProptestConfig::default() })]
+
+    #[test]
+    fn formulas_of_bit_vectors_and_arrays_are_well_sorted_at_every_width(slot in any::<u32>(), arrays in any::<bool>()) {
+        let fragment = Fragment::standard().in_logic(if arrays { "QF_AUFBV" } else { "QF_BV" });
+        let script = grammar(&fragment).generate(&mut rng_for(1, 0, slot));
+        let copies = scaled(&script, Dimension::Widths);
+        let used = script.compacted().terms;
+        let has_width = (0..used.len() as u32).any(|term| used.sort(TermId(term)).width() > Some(1));
+        prop_assert_eq!(copies.iter().any(|copy| copy.factor == 2.0), has_width);
+        for copy in copies {
+            let text = print(&copy.script, Dialect::SmtLib26, &PrintOptions::default()).expect("printable");
+            let again = print(&parsed(&text, Dialect::SmtLib26), Dialect::SmtLib26, &PrintOptions::default());
+            prop_assert_eq!(again.expect("printable"), text);
+        }
+    }
 
     #[test]
     fn every_copy_is_well_sorted_and_the_script_is_among_them(slot in any::<u32>(), paper in any::<bool>()) {
