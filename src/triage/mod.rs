@@ -11,3 +11,4 @@ pub mod peel;
 pub mod report;
 pub mod severity;
 pub mod variants;
+pub mod widening;

@@ -34,9 +34,13 @@ use crate::solver::process::{Following, Interrupt};
 use crate::solver::profile::SolverSpec;
 use crate::solver::provision::{Cache, ProvisionError, find, known_profiles, probe};
 use crate::triage::core::Cores;
+use crate::triage::widening::widened;
 
 /// The word that asks for no instrumented solver.
 const NONE: &str = "none";
+/// The search waits for a lesson, so its reduction ends with what it has after this many limits of solver time (seconds, if the
+/// limit is shorter). Most take a sixth of that.
+const LESSON_LIMITS: f64 = 60.0;
 
 /// The logic of a run's scripts, which its generator decides.
 fn logic_of(config: &Config) -> &'static str {
@@ -301,15 +305,20 @@ impl Learn for Bench {
             is_over: &|| interrupt.is_set(),
             interrupt,
         };
-        let (core, trial) = match cores.reduced(script, known, None)? {
+        let most = LESSON_LIMITS * cores.limit.as_secs_f64().max(1.0);
+        let bounded = Cores { is_over: &|| interrupt.is_set() || meter.spent().solver_seconds > most, ..cores };
+        let (core, trial) = match bounded.reduced(script, known, None)? {
             Err(lack) => {
                 tracing::info!(name, lack, "nothing is to be learned");
                 (None, None)
             }
-            Ok(reduction) if reduction.ended != Ended::Fixpoint => return Err(OracleError::Interrupted),
+            Ok(reduction) if reduction.ended != Ended::Fixpoint && interrupt.is_set() => {
+                return Err(OracleError::Interrupted);
+            }
             Ok(reduction) => {
                 let trial = cores.learned(&reduction.script, name, None)?;
-                (Some(reduction.script), trial)
+                let wider = widened(&reduction.script, &cores.slow(), self.settings.confirm_limit, known, interrupt)?;
+                (wider.or(Some(reduction.script)), trial)
             }
         };
         Ok(Learned { core, trial, solver_seconds: meter.spent().solver_seconds })

@@ -7,12 +7,12 @@ use super::gather::Raw;
 use super::reductions::{Group, Slowed};
 use crate::evaluate::written::text_for;
 use crate::explain::WhereTime;
-use crate::known::{self, Trial};
+use crate::known::{self, Pattern, Trial};
 use crate::matrix::releases::Release;
 use crate::matrix::{Matrix, Measure, Subject};
 use crate::oracle::OracleError;
 use crate::oracle::evidence::{DefectReport, Instance as Written};
-use crate::oracle::performance::{Confirmation, Confirmed, RunRow, Verdict};
+use crate::oracle::performance::{Confirmation, Confirmed, Reason, RunRow, Verdict};
 use crate::oracle::prover::{InstalledProver, Prover};
 use crate::reduce::size::Size;
 use crate::smtlib::printer::{PrintOptions, print};
@@ -23,6 +23,7 @@ use crate::triage::overview::Conditions;
 use crate::triage::report::{Defect, Member, PatternReport};
 use crate::triage::severity::Severity;
 use crate::triage::variants;
+use crate::triage::widening::widened;
 
 /// Members of a cluster that are tried until one is confirmed: the smallest ones.
 const CONFIRM_TRIES: usize = 3;
@@ -79,16 +80,32 @@ impl Bench<'_> {
     }
 
     /// Tries to confirm a cluster by the members that a run has confirmed, then by its smallest ones. One whose confirmation is cut short stays not tried.
-    pub(super) fn try_to_confirm(&self, found: &mut Investigated<'_>, raws: &[Raw]) -> anyhow::Result<()> {
+    /// A member that the target answers is tried again with wider bit-vectors, unless that makes it one of the `others`.
+    pub(super) fn try_to_confirm(
+        &self,
+        found: &mut Investigated<'_>,
+        raws: &[Raw],
+        others: &[Pattern],
+    ) -> anyhow::Result<()> {
         let mut refused = None;
         let mut members = found.members.clone();
         members.sort_by_key(|member| !self.has_confirmed(member, raws));
-        for (index, member) in members.into_iter().take(CONFIRM_TRIES).enumerate() {
+        for (index, mut member) in members.into_iter().take(CONFIRM_TRIES).enumerate() {
             // The first is asked about whatever was spent: that much is left.
             if self.interrupt.is_set() || (index > 0 && !self.may_confirm()) {
                 return Ok(());
             }
-            match self.confirm(&member.script, raws[member.raw].known_runs(&member.script, self.target.dialect()))? {
+            let mut verdict =
+                self.confirm(&member.script, raws[member.raw].known_runs(&member.script, self.target.dialect()))?;
+            if let Some(Verdict::NotConfirmed(refusal)) = &verdict
+                && matches!(&refusal.reason, Reason::TargetEnds(answer) if answer.is_solved())
+                && refusal.contradictions.is_empty()
+                && let Some(wider) = self.wider(member, others)?
+            {
+                member = wider;
+                verdict = self.confirm(&wider.script, &[])?;
+            }
+            match verdict {
                 Some(Verdict::Confirmed(evidence)) => {
                     found.chosen = member;
                     refused = None;
@@ -102,6 +119,26 @@ impl Bench<'_> {
         found.defect.not_confirmed = refused.map(Known::Now);
         found.tried = true;
         Ok(())
+    }
+
+    /// The member with bit-vectors that are wide enough for a confirmation, if there is time and such a width.
+    fn wider<'a>(&self, member: &'a Slowed, others: &[Pattern]) -> anyhow::Result<Option<&'a Slowed>> {
+        if !self.may_confirm() {
+            return Ok(None);
+        }
+        let (cores, limit) = (self.cores(Purpose::Confirmation, &|| false), self.confirm_settings().confirm_limit);
+        let script = match widened(&member.script, &cores.slow(), limit, others, self.interrupt) {
+            Ok(Some(script)) => script,
+            Ok(None) | Err(OracleError::Interrupted) => return Ok(None),
+            Err(error) => return Err(error.into()),
+        };
+        let size = Size::of(&script, self.target.dialect());
+        let wider = Slowed {
+            nearest: member.nearest.clone(),
+            unfinished: member.unfinished,
+            ..Slowed::new(member.raw, script, size)
+        };
+        Ok(Some(member.wider.get_or_init(|| Box::new(wider))))
     }
 
     fn note_evidence(&self, found: &mut Investigated<'_>, confirmed: Confirmed, raws: &[Raw]) -> anyhow::Result<()> {

@@ -16,6 +16,7 @@ use crate::console::say;
 use crate::exit::NotWritten;
 use crate::isolate::isolated;
 use crate::job::place::remove_folder;
+use crate::known::Pattern;
 use crate::oracle::evidence::{Instance, as_found};
 use crate::oracle::prover::Prover;
 use crate::record::names::REDUCED;
@@ -115,8 +116,9 @@ impl<'a> Progress<'a> {
             if is_over {
                 break;
             }
+            let others = self.patterns_apart_from(index);
             let found = &mut self.found[index];
-            match isolated(|| self.bench.try_to_confirm(found, self.raws)) {
+            match isolated(|| self.bench.try_to_confirm(found, self.raws, &others)) {
                 Ok(result) => result?,
                 Err(message) => {
                     self.drop_all(index, &message);
@@ -130,6 +132,13 @@ impl<'a> Progress<'a> {
             }
         }
         Ok(())
+    }
+
+    /// The patterns of all other defects, and those that the user has named.
+    fn patterns_apart_from(&self, index: usize) -> Vec<Pattern> {
+        let others = self.found[..index].iter().chain(&self.found[index + 1..]).flat_map(|found| &found.members);
+        let learned = others.filter_map(|member| member.trial.as_ref()).map(|trial| &trial.pattern);
+        learned.chain(&self.bench.known).cloned().collect()
     }
 
     /// Takes out a defect on which the program itself failed.

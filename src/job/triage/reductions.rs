@@ -3,6 +3,7 @@
 use std::fs;
 use std::hash::{Hash, Hasher};
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 
 use anyhow::Context;
 use rustc_hash::FxHasher;
@@ -41,12 +42,23 @@ pub(super) struct Slowed {
     pub(super) trial: Option<Trial>,
     /// Where its pattern is kept, if it was reduced here.
     pub(super) pattern_file: Option<PathBuf>,
+    /// The same with wider bit-vectors, once a confirmation has needed that.
+    pub(super) wider: OnceLock<Box<Slowed>>,
 }
 
 impl Slowed {
     /// A reduced form of which nothing else is known.
     pub(super) fn new(raw: usize, script: Script, size: Size) -> Self {
-        Slowed { raw, script, size, nearest: None, unfinished: None, trial: None, pattern_file: None }
+        Slowed {
+            raw,
+            script,
+            size,
+            nearest: None,
+            unfinished: None,
+            trial: None,
+            pattern_file: None,
+            wider: OnceLock::new(),
+        }
     }
 }
 
