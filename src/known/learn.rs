@@ -15,7 +15,7 @@ use self::study::Study;
 use super::pattern::{Pattern, Place};
 use super::sample::Sampler;
 use super::wider::widened;
-use crate::generator::Preset;
+use crate::generator::{PRESETS, Preset};
 use crate::oracle::OracleError;
 use crate::random::{FuzzRng, between};
 use crate::smtlib::fragment::Fragment;
@@ -110,9 +110,17 @@ fn is_slow_when_wider(
 }
 
 /// The fragment in the logic that a core sets, if that has a grammar of its own: its pattern is tried on scripts of that.
+/// Reduction mostly drops `set-logic`, so a core outside the fragment gets the first such logic that admits it.
 fn in_logic_of(core: &Script, fragment: &Fragment) -> Fragment {
     let own = core.logic().filter(|logic| Preset::of_logic(logic.as_str()).is_some());
-    own.map_or_else(|| fragment.clone(), |logic| fragment.in_logic(logic.as_str()))
+    if let Some(logic) = own {
+        return fragment.in_logic(logic.as_str());
+    }
+    let others = PRESETS.iter().map(|preset| fragment.in_logic(preset.logic));
+    std::iter::once(fragment.clone())
+        .chain(others)
+        .find(|it| it.admits(core).is_ok())
+        .unwrap_or_else(|| fragment.clone())
 }
 
 /// Learns the pattern of a reduced core, which gets this name. Every question is one script for `is_slow`. If it is only to

@@ -191,3 +191,12 @@ fn a_core_with_several_questions_is_not_learned_as_a_whole() {
     let core = "(assert (> (str.to_int a) 0))(push 1)(assert (str.contains a \"a\"))";
     assert!(learned(core, &[BOTH]).pattern.is_none());
 }
+
+#[test]
+fn a_core_without_a_logic_is_tried_in_one_that_has_its_sorts() {
+    for (sort, term, logic) in [("(_ BitVec 8)", "(bvurem a a)", "QF_BV"), ("String", "(str.at a 1)", "QF_SLIA")] {
+        let text = format!("(declare-fun a () {sort})(assert (= a {term}))(check-sat)");
+        let core = parse(&text, "test", &ParseOptions::default()).expect("a script");
+        assert_eq!(in_logic_of(&core, &Fragment::standard()).logic.as_str(), logic);
+    }
+}
