@@ -125,7 +125,12 @@ impl<'a> Bench<'a> {
 
     /// Whether the budget suffices for one more confirmation.
     pub(super) fn may_confirm(&self) -> bool {
-        let after = self.expenses.solver_seconds() + self.confirmation_seconds();
+        self.may_confirm_all(1)
+    }
+
+    /// Whether the budget suffices for so many more confirmations.
+    pub(super) fn may_confirm_all(&self, defects: usize) -> bool {
+        let after = self.expenses.solver_seconds() + defects as f64 * self.confirmation_seconds();
         !self.is_over(1.0) && self.args.budget.is_none_or(|budget| after <= budget.as_secs_f64())
     }
 

@@ -1,7 +1,8 @@
 //! The raw instances, peeled: what the solvers say to the questions of [`crate::triage::peel`].
 
-use std::collections::HashMap;
+use std::cell::RefCell;
 use std::collections::hash_map::Entry;
+use std::collections::{BTreeSet, HashMap};
 use std::path::Path;
 
 use anyhow::Context;
@@ -59,7 +60,11 @@ impl Bench<'_> {
             }
         }
         let found = self.learned_by_runs(raws)?;
-        let harvest = peel(candidates, &self.known, found, &Peeling { bench: self, raws }, &mut tell)?;
+        let peeling = Peeling { bench: self, raws, unconfirmed: RefCell::default() };
+        let harvest = peel(candidates, &self.known, found, &peeling, &mut |defect| {
+            tell(defect);
+            peeling.note(defect);
+        })?;
         dropped.extend(harvest.others.into_iter().map(|(index, reason)| raws[index].dropped(reason)));
         let groups = harvest.defects.into_iter().map(group).collect();
         Ok((groups, dropped))
@@ -155,6 +160,26 @@ fn group(defect: Peeled<Slowed>) -> Group {
 struct Peeling<'a> {
     bench: &'a Bench<'a>,
     raws: &'a [Raw],
+    /// The defects that wait for their confirmation, by the instances that they were reduced from.
+    unconfirmed: RefCell<BTreeSet<usize>>,
+}
+
+impl Peeling<'_> {
+    /// Notes a new defect, which may have absorbed earlier ones.
+    fn note(&self, defect: &Peeled<Slowed>) {
+        let mut unconfirmed = self.unconfirmed.borrow_mut();
+        unconfirmed.retain(|raw| defect.twins.iter().all(|(twin, _)| twin != raw));
+        let mut cores = defect.twins.iter().map(|(_, core)| core).chain([&defect.core]);
+        if !cores.any(|core| self.bench.has_confirmed(core, self.raws)) {
+            unconfirmed.insert(defect.core.raw);
+        }
+    }
+
+    /// Whether the defects that wait need the rest of the budget: another reduction would only take a confirmation away.
+    fn has_enough_defects(&self) -> bool {
+        let waiting = self.unconfirmed.borrow().len();
+        waiting > 0 && !self.bench.may_confirm_all(waiting + 1)
+    }
 }
 
 impl Ask for Peeling<'_> {
@@ -168,10 +193,13 @@ impl Ask for Peeling<'_> {
         known: &[Pattern],
         others: &[&Script],
     ) -> anyhow::Result<Reduced<Slowed, Reason>> {
-        let Peeling { bench, raws } = self;
+        let Peeling { bench, raws, .. } = self;
         let raw = &raws[candidate.index];
         if known.iter().any(|pattern| pattern.occurs(&candidate.script)) {
             // There was no time to take it out.
+            return Ok(Reduced::Not(Reason::NotTried(bench.stopped())));
+        }
+        if self.has_enough_defects() && !bench.reduced_file(&candidate.script, known).is_file() {
             return Ok(Reduced::Not(Reason::NotTried(bench.stopped())));
         }
         let work = || {

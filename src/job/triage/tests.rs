@@ -132,3 +132,19 @@ fn what_an_earlier_triage_found_out_stands_where_the_next_is_stopped() {
     let stopped = triaged(&other, &user, Some(Instant::now())).expect("a result");
     assert_eq!((stopped.taken_over, stopped.dropped.len()), (0, 3), "{}", stopped.markdown());
 }
+
+#[test]
+fn no_more_is_reduced_than_the_budget_can_confirm() {
+    // A confirmation is reckoned at an hour; none is run.
+    for (minutes, defects) in [(100, 1), (150, 2)] {
+        let folder = tempfile::tempdir().expect("a folder");
+        let (confirm_limit, budget) = (Some(Duration::from_mins(20)), Some(Duration::from_mins(minutes)));
+        let args = TriageRequest { confirm_limit, budget, ..two_defects(folder.path()) };
+        let user = Interrupt::new();
+        let bench =
+            Bench::open(&args, &user, End { user: &user, begun: Instant::now(), deadline: None }).expect("solvers");
+        fs::create_dir_all(bench.reductions()).expect("a folder");
+        let (groups, _) = bench.peel_all(&gather::raws(&args).expect("scripts").0).expect("a result");
+        assert_eq!(groups.len(), defects, "in {minutes} minutes");
+    }
+}
