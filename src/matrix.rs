@@ -254,13 +254,15 @@ impl Row {
         let is =
             |index: usize, bad: bool| cells[index].verdict.is_bad(measure) == Some(bad) && !is_doubtful(&cells[index]);
         let bad = (0..cells.len()).find(|&index| is(index, true));
-        let good = |mut range: std::ops::Range<usize>| range.find(|&index| is(index, false));
+        let good_after = |bad: usize| {
+            (bad..cells.len()).find(|&index| is(index, false) && family(&solvers[index]) == family(&solvers[bad]))
+        };
         let named = |index: usize| solvers[index].clone();
         let regressed_on = regression(solvers, is).map(named);
         Row {
             instance: instance.to_owned(),
             first_bad: bad.map(named),
-            first_good: bad.and_then(|bad| good(bad..cells.len())).map(named),
+            first_good: bad.and_then(good_after).map(named),
             regressed: regressed_on.is_some(),
             regressed_on,
             contradiction: contradiction.map(|(one, other)| (named(one), named(other))),
@@ -324,6 +326,7 @@ mod tests {
         let solvers = ["cvc4@1.6", "z3str3@4.8.10", "z3@4.8.10", "z3@5.4.1"].map(str::to_owned);
         let apart = Row::of("a", cells([Answers, Slow, Slow, Answers]), &solvers, Measure::Time);
         assert_eq!((apart.first_bad.as_deref(), apart.regressed_on), (Some("z3str3@4.8.10"), None));
+        assert_eq!(apart.first_good, None, "nor does another solver fix it");
         let later = Row::of("a", cells([Answers, Slow, Answers, Slow]), &solvers, Measure::Time);
         assert_eq!((later.regressed, later.regressed_on.as_deref()), (true, Some("z3@5.4.1")));
     }

@@ -262,7 +262,7 @@ mod tests {
             matrix(&[("cvc5@1.0.3", Some(0.1)), ("z3@6.0", Some(0.1)), ("z3@4.8.5 smt.arith.solver=2", Some(0.1))]);
         assert!(issue("z3@5.4.1", "z3", Some(&others)).contains("regression?\n\nI don't know\n"));
         let always = issue("z3@5.4.1", "z3", Some(&matrix(&[("z3@4.12.2", None), ("z3@4.8.5", None)])));
-        assert!(always.contains("No, this has always been slow"), "{always}");
+        assert!(always.contains("I don't know"), "{always}");
         assert!(always.contains("none of 4.8.5, 4.12.2"), "{always}");
         assert!(!always.contains("Regression range"), "{always}");
     }

@@ -36,7 +36,7 @@ impl Issue<'_> {
         let (is_one, last_good) = match self.regression() {
             None => ("I don't know", "no older version was asked".to_owned()),
             Some(Regression { last_good: Some(good), .. }) => ("Yes, this is slower than a previous version", good),
-            Some(Regression { asked, .. }) => ("No, this has always been slow", format!("none of {asked}")),
+            Some(Regression { asked, .. }) => ("I don't know", format!("none of {asked}")),
         };
         field(out, "Is this a regression?", is_one)?;
         field(out, "Last Working Version (if regression)", &last_good)?;
