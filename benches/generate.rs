@@ -1,14 +1,15 @@
-//! How fast fresh scripts are made, with StringFuzz's parameters (`random-ast`) and with ours, and StringFuzz's kinds.
+//! How fast fresh scripts are made, with StringFuzz's parameters (`random-ast`) and with ours, StringFuzz's kinds, and FuzzSMT's layers.
 
 use divan::Bencher;
-use divan::counter::ItemsCount;
+use divan::counter::{BytesCount, ItemsCount};
 
+use mulstringfuzz::generator::layered::parameters::Parameters as LayeredParameters;
 use mulstringfuzz::generator::stringfuzz::recipes;
-use mulstringfuzz::generator::{Generator, Parameters, StringGenerator};
+use mulstringfuzz::generator::{Generator, Layered, Parameters, Preset, StringGenerator};
 use mulstringfuzz::random::rng_for;
 use mulstringfuzz::smtlib::dialect::Dialect;
 use mulstringfuzz::smtlib::fragment::Fragment;
-use mulstringfuzz::smtlib::printer::{PrintOptions, print_into};
+use mulstringfuzz::smtlib::printer::{PrintOptions, print, print_into};
 use mulstringfuzz::smtlib::script::Script;
 
 fn main() {
@@ -43,6 +44,19 @@ fn texts(bencher: Bencher, name: &str) {
 fn stringfuzz_texts(bencher: Bencher, name: &str) {
     let recipe = recipes().into_iter().find(|recipe| recipe.name() == name).expect("a name of the table");
     texts_of(bencher, &*recipe.prepare(&Fragment::paper()).expect("StringFuzz's parameters"));
+}
+
+#[divan::bench(args = ["qf-bv", "qf-abv", "qf-aufbv"], sample_count = 10)]
+fn layered_texts(bencher: Bencher, name: &str) {
+    let preset = Preset::named(name).expect("a name of the table");
+    let fragment = Fragment::standard().in_logic(preset.logic);
+    let generator = Layered::new(preset, LayeredParameters::default(), &fragment).expect("FuzzSMT's parameters");
+    let bytes_of = |slot| {
+        let script = generator.generate(&mut rng_for(1, 0, slot));
+        print(&script, Dialect::SmtLib26, &PrintOptions::default()).expect("the fragment is printable").len()
+    };
+    let batch = || (0..).take(BATCH).map(bytes_of).sum::<usize>();
+    bencher.counter(BytesCount::new(batch())).bench_local(batch);
 }
 
 /// Makes scripts and prints them.

@@ -84,6 +84,9 @@ fn layered(preset: &Preset, fragment: &Fragment, rng: &mut FuzzRng) -> Option<La
         max_reads: between(rng, 1, 3),
         max_writes: between(rng, 0, 3),
         max_array_equalities: between(rng, 0, 1),
+        // Only logics with functions use these.
+        max_functions: Some(1),
+        max_predicates: Some(1),
         division: Division::Free,
         compact: true,
         max_assertions: between(rng, 1, 5),
