@@ -183,7 +183,10 @@ impl Campaign<'_> {
     fn confirm(&mut self, confirm: &dyn Confirm, number: u32, overtime: bool) -> Result<bool, CampaignError> {
         let found = self.recorder.defects().instance(number)?;
         let lesson = self.lesson_on(number);
-        let core = lesson.as_ref().and_then(|lesson| lesson.core.as_deref()).filter(|core| *core != found);
+        let core = lesson
+            .as_ref()
+            .and_then(|lesson| lesson.widened.as_deref().or(lesson.core.as_deref()))
+            .filter(|core| *core != found);
         let mut refused = None;
         if let Some(core) = core {
             match self.verdict(confirm, (number, core), overtime)? {

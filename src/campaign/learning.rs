@@ -31,10 +31,14 @@ const SHARE: f64 = 0.5;
 const STREAM: u64 = 0x6b6e_6f77_6e00;
 
 /// What was found out of a candidate.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Learned {
     /// The reduced script; none if the candidate is not slow.
     pub core: Option<Script>,
+    /// Whether the reduction was stopped before its end.
+    pub unfinished: bool,
+    /// The reduced script with wider bit-vectors, if its confirmation needs that.
+    pub widened: Option<Script>,
     /// Its pattern, and how that did on fresh scripts; none if none proved itself.
     pub trial: Option<Trial>,
     /// CPU seconds of solvers that it took.
@@ -195,7 +199,7 @@ impl Campaign<'_> {
         let (setup, known) = (self.setup, &self.state.knowledge.patterns);
         let name = format!("individual-{id}");
         let learned = setup.interrupt.until(deadline, |halt| learn.learn(&script, &name, known, halt));
-        let Learned { core, trial, solver_seconds } = match learned {
+        let Learned { core, unfinished, widened, trial, solver_seconds } = match learned {
             Ok(learned) => learned,
             // There was no time for all of it; a run that is resumed tries again.
             Err(OracleError::Interrupted) => {
@@ -216,6 +220,8 @@ impl Campaign<'_> {
             generation: next,
             id,
             core: core.as_ref().map(text),
+            unfinished,
+            widened: widened.as_ref().map(text),
             pattern: trial.as_ref().map(|trial| known::write(&[&trial.pattern])),
             slow: trial.as_ref().map_or(0, |trial| trial.slow),
             tried: trial.as_ref().map_or(0, |trial| trial.tried),
@@ -302,7 +308,7 @@ mod tests {
             let core =
                 Some(format!("(declare-fun a () String)\n(declare-fun b () Int)\n(assert {core})\n(check-sat)\n"));
             let pattern = pattern.map(str::to_owned);
-            let lesson = Lesson { generation: 1, id, core, pattern, slow: 6, tried: 6, solver_seconds: 1.0 };
+            let lesson = Lesson { generation: 1, id, core, pattern, ..Lesson::default() };
             knowledge.learn(&lesson, Dialect::SmtLib26).expect("a lesson");
             knowledge.distinct().map(<[u32]>::to_vec).collect::<Vec<_>>()
         };

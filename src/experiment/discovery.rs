@@ -141,15 +141,7 @@ mod tests {
             csv::Reader::from_reader(table.as_bytes()).deserialize().next().unwrap().unwrap()
         };
         let rows = [row(0, 0, 1.0), row(1, 0, 2.0), row(2, 1, 4.0)];
-        let lesson = |generation, solver_seconds| Lesson {
-            generation,
-            id: 0,
-            core: None,
-            pattern: None,
-            slow: 0,
-            tried: 0,
-            solver_seconds,
-        };
+        let lesson = |generation, solver_seconds| Lesson { generation, solver_seconds, ..Lesson::default() };
         let (moments, end) = moments(&rows, &[lesson(1, 10.0), lesson(2, 20.0)]);
         assert_eq!([0, 1, 2].map(|id| moments[&id]), [1.0, 3.0, 17.0]);
         assert_eq!(end, 37.0);

@@ -11,7 +11,7 @@ use super::error::RecordError;
 use super::file::write_atomically;
 
 /// What was learned of one candidate.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, Default)]
 pub struct Lesson {
     /// Before this generation: from it on, the pattern is known.
     pub generation: u32,
@@ -19,6 +19,12 @@ pub struct Lesson {
     pub id: u32,
     /// The reduced script in the target's dialect; none if the candidate was not slow when it was looked at again.
     pub core: Option<String>,
+    /// Whether the reduction was stopped before its end.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unfinished: bool,
+    /// The reduced script with wider bit-vectors, which is confirmed in its place.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub widened: Option<String>,
     /// What makes it slow, as patterns are written; none if no pattern proved itself.
     pub pattern: Option<String>,
     /// Of the fresh scripts with it that were tried, those on which the target is slow.
@@ -90,7 +96,7 @@ mod tests {
 
     fn lesson(generation: u32, id: u32) -> Lesson {
         let (core, pattern) = (Some("(check-sat)\n".to_owned()), None);
-        Lesson { generation, id, core, pattern, slow: 0, tried: 0, solver_seconds: 1.5 }
+        Lesson { generation, id, core, pattern, solver_seconds: 1.5, ..Lesson::default() }
     }
 
     #[test]

@@ -13,28 +13,51 @@ use crate::reduce::property::{Judgement, Property, Rigour, Slow, SlowSettings};
 use crate::smtlib::script::Script;
 use crate::solver::process::Interrupt;
 
-/// The copy of `core` with 2, 3 or 4 times its widths, whichever is first, that the target does not answer in `confirm_limit` (CPU
-/// time) while the reference is as quick as `slow` demands. `None` if the core has no bit-vectors, is slow enough as it is, or
-/// has no such copy without a `known` pattern.
-///
-/// # Errors
-/// [`OracleError`] if a solver could not be run, or the user interrupted.
-pub fn widened(
-    core: &Script,
-    slow: &Slow<'_>,
-    confirm_limit: Duration,
-    known: &[Pattern],
-    interrupt: &Interrupt,
-) -> Result<Option<Script>, OracleError> {
-    let settings = SlowSettings { limit: confirm_limit, ..slow.settings.clone() };
-    let slower = Slow::new(slow.target, slow.reference, settings, slow.meter);
-    let property = Modulo { property: &slower, known };
-    for copy in scaled(core, Dimension::Widths).into_iter().filter(|copy| copy.factor >= 1.0) {
-        if property.judge(&copy.script, Rigour::Whole, interrupt)? == Judgement::Holds {
-            return Ok((copy.factor > 1.0).then_some(copy.script));
-        }
+/// What a widened core must be.
+#[derive(Clone, Copy, Debug)]
+pub struct Widening<'a> {
+    /// The property that the reduction has kept. The reference must stay as quick as this demands.
+    pub slow: &'a Slow<'a>,
+    /// CPU time in which the target must fail to answer: that of the confirmation.
+    pub limit: Duration,
+    /// Patterns that must not occur.
+    pub known: &'a [Pattern],
+}
+
+impl Widening<'_> {
+    /// The first copy of `core` with 2, 3 or 4 times its widths that is slow enough; `None` if none is, or it has no bit-vectors.
+    ///
+    /// # Errors
+    /// [`OracleError`] if a solver could not be run, or the user interrupted.
+    pub fn wider(&self, core: &Script, interrupt: &Interrupt) -> Result<Option<Script>, OracleError> {
+        self.first_slow(core, 2.0, interrupt)
     }
-    Ok(None)
+
+    /// As [`Self::wider`], but `None` if the core is slow enough as it is.
+    ///
+    /// # Errors
+    /// As [`Self::wider`].
+    pub fn wider_if_needed(&self, core: &Script, interrupt: &Interrupt) -> Result<Option<Script>, OracleError> {
+        self.first_slow(core, 1.0, interrupt)
+    }
+
+    fn first_slow(
+        &self,
+        core: &Script,
+        least_factor: f64,
+        interrupt: &Interrupt,
+    ) -> Result<Option<Script>, OracleError> {
+        let Widening { slow, limit, known } = *self;
+        let slower =
+            Slow::new(slow.target, slow.reference, SlowSettings { limit, ..slow.settings.clone() }, slow.meter);
+        let property = Modulo { property: &slower, known };
+        for copy in scaled(core, Dimension::Widths).into_iter().filter(|copy| copy.factor >= least_factor) {
+            if property.judge(&copy.script, Rigour::Whole, interrupt)? == Judgement::Holds {
+                return Ok((copy.factor > 1.0).then_some(copy.script));
+            }
+        }
+        Ok(None)
+    }
 }
 
 #[cfg(test)]
@@ -84,7 +107,8 @@ mod tests {
         let core = parse(text, "test", &ParseOptions::default()).expect("a script");
         let (target, reference, meter) = (Quadratic(target), Quadratic(reference), Meter::default());
         let slow = Slow::new(&target, &reference, SlowSettings::new(Duration::from_secs(1)), &meter);
-        widened(&core, &slow, Duration::from_secs(5), known, &Interrupt::new()).expect("answers").as_ref().map(width)
+        let widening = Widening { slow: &slow, limit: Duration::from_secs(5), known };
+        widening.wider_if_needed(&core, &Interrupt::new()).expect("answers").as_ref().map(width)
     }
 
     #[test]

@@ -42,7 +42,7 @@ impl Learn for Teacher {
         let named = |text: &&str| known::read(&text.replace("NAME", name), "culprit").expect("a pattern").remove(0);
         let culprit = CULPRITS.iter().map(named).find(|pattern| pattern.occurs(script));
         let trial = culprit.map(|pattern| Trial { pattern, slow: 10, tried: 12 });
-        Ok(Learned { core: Some(script.clone()), trial, solver_seconds: 1.0 })
+        Ok(Learned { core: Some(script.clone()), trial, solver_seconds: 1.0, ..Learned::default() })
     }
 }
 

@@ -124,7 +124,8 @@ fn binary_digits(kind: LiteralKind, digits: &[u32]) -> Vec<u32> {
     values.flat_map(|value| (0..bits).rev().map(move |bit| u32::from(b'0') + (value >> bit & 1))).collect()
 }
 
-/// Repeats the bit after the sign, or drops bits there. So 0, 1, -1, the least and the greatest number stay what they are.
+/// Repeats the bit after the sign, or drops bits there. So 0, 1, -1, the least and the greatest number stay what they are,
+/// from three bits on.
 fn resized(digits: &[u32], width: usize) -> Option<Vec<u32>> {
     let (&sign, rest) = digits.split_first()?;
     let filling = if rest.len() > 1 { rest[0] } else { sign };

@@ -34,12 +34,12 @@ use crate::solver::process::{Following, Interrupt};
 use crate::solver::profile::SolverSpec;
 use crate::solver::provision::{Cache, ProvisionError, find, known_profiles, probe};
 use crate::triage::core::Cores;
-use crate::triage::widening::widened;
+use crate::triage::widening::Widening;
 
 /// The word that asks for no instrumented solver.
 const NONE: &str = "none";
 /// The search waits for a lesson, so its reduction ends with what it has after this many limits of solver time (seconds, if the
-/// limit is shorter). Most take a sixth of that.
+/// limit is shorter).
 const LESSON_LIMITS: f64 = 60.0;
 
 /// The logic of a run's scripts, which its generator decides.
@@ -203,6 +203,8 @@ pub(super) struct Bench {
     reference: InstalledProver,
     verifiers: Vec<InstalledProver>,
     settings: ConfirmSettings,
+    /// Whether the run confirms anything.
+    confirms: bool,
     machine: Machine,
     /// What target and reference accept.
     fragment: Fragment,
@@ -230,6 +232,7 @@ impl Bench {
             reference: provers(&reference),
             verifiers: verifiers.iter().map(provers).collect(),
             settings: ConfirmSettings::new(config.confirm.limit, config.limit),
+            confirms: config.confirm.enabled,
             machine: Machine::this(),
             fragment: shared_fragment(&target, &reference, logic_of(config))?,
             pool: rayon::ThreadPoolBuilder::new().num_threads(jobs).build().context("cannot start threads")?,
@@ -248,8 +251,21 @@ impl Bench {
     pub(super) fn source(&self, config: &Config) -> Source<'_> {
         Source::Solvers {
             evaluate: self,
-            confirm: config.confirm.enabled.then_some(self as &dyn Confirm),
+            confirm: self.confirms.then_some(self as &dyn Confirm),
             learn: config.learn.then_some(self as &dyn Learn),
+        }
+    }
+
+    /// A core with wider bit-vectors, if its confirmation needs that.
+    fn widened(&self, core: &Script, cores: &Cores<'_>, known: &[Pattern]) -> Result<Option<Script>, OracleError> {
+        if !self.confirms {
+            return Ok(None);
+        }
+        let widening = Widening { slow: &cores.slow(), limit: self.settings.confirm_limit, known };
+        match widening.wider_if_needed(core, cores.interrupt) {
+            // The lesson stands, and a triage can widen it.
+            Err(OracleError::Interrupted) => Ok(None),
+            result => result,
         }
     }
 
@@ -307,21 +323,23 @@ impl Learn for Bench {
         };
         let most = LESSON_LIMITS * cores.limit.as_secs_f64().max(1.0);
         let bounded = Cores { is_over: &|| interrupt.is_set() || meter.spent().solver_seconds > most, ..cores };
-        let (core, trial) = match bounded.reduced(script, known, None)? {
+        let learned = match bounded.reduced(script, known, None)? {
             Err(lack) => {
                 tracing::info!(name, lack, "nothing is to be learned");
-                (None, None)
+                Learned::default()
             }
             Ok(reduction) if reduction.ended != Ended::Fixpoint && interrupt.is_set() => {
                 return Err(OracleError::Interrupted);
             }
-            Ok(reduction) => {
-                let trial = cores.learned(&reduction.script, name, None)?;
-                let wider = widened(&reduction.script, &cores.slow(), self.settings.confirm_limit, known, interrupt)?;
-                (wider.or(Some(reduction.script)), trial)
-            }
+            Ok(reduction) => Learned {
+                trial: cores.learned(&reduction.script, name, None)?,
+                widened: self.widened(&reduction.script, &cores, known)?,
+                unfinished: reduction.ended != Ended::Fixpoint,
+                core: Some(reduction.script),
+                ..Learned::default()
+            },
         };
-        Ok(Learned { core, trial, solver_seconds: meter.spent().solver_seconds })
+        Ok(Learned { solver_seconds: meter.spent().solver_seconds, ..learned })
     }
 }
 

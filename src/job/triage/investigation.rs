@@ -23,7 +23,7 @@ use crate::triage::overview::Conditions;
 use crate::triage::report::{Defect, Member, PatternReport};
 use crate::triage::severity::Severity;
 use crate::triage::variants;
-use crate::triage::widening::widened;
+use crate::triage::widening::Widening;
 
 /// Members of a cluster that are tried until one is confirmed: the smallest ones.
 const CONFIRM_TRIES: usize = 3;
@@ -76,7 +76,7 @@ impl Bench<'_> {
 
     /// Whether a run has confirmed just this reduced form.
     pub(super) fn has_confirmed(&self, member: &Slowed, raws: &[Raw]) -> bool {
-        !raws[member.raw].known_runs(&member.script, self.target.dialect()).is_empty()
+        !raws[member.raw].known_runs(&member.widest().script, self.target.dialect()).is_empty()
     }
 
     /// Tries to confirm a cluster by the members that a run has confirmed, then by its smallest ones. One whose confirmation is cut short stays not tried.
@@ -90,7 +90,7 @@ impl Bench<'_> {
         let mut refused = None;
         let mut members = found.members.clone();
         members.sort_by_key(|member| !self.has_confirmed(member, raws));
-        for (index, mut member) in members.into_iter().take(CONFIRM_TRIES).enumerate() {
+        for (index, mut member) in members.into_iter().map(Slowed::widest).take(CONFIRM_TRIES).enumerate() {
             // The first is asked about whatever was spent: that much is left.
             if self.interrupt.is_set() || (index > 0 && !self.may_confirm()) {
                 return Ok(());
@@ -100,10 +100,13 @@ impl Bench<'_> {
             if let Some(Verdict::NotConfirmed(refusal)) = &verdict
                 && matches!(&refusal.reason, Reason::TargetEnds(answer) if answer.is_solved())
                 && refusal.contradictions.is_empty()
-                && let Some(wider) = self.wider(member, others)?
             {
-                member = wider;
-                verdict = self.confirm(&wider.script, &[])?;
+                match self.wider(member, others) {
+                    Ok(Some(wider)) => (member, verdict) = (wider, self.confirm(&wider.script, &[])?),
+                    Ok(None) => {}
+                    Err(OracleError::Interrupted) => return Ok(()),
+                    Err(error) => return Err(error.into()),
+                }
             }
             match verdict {
                 Some(Verdict::Confirmed(evidence)) => {
@@ -121,23 +124,13 @@ impl Bench<'_> {
         Ok(())
     }
 
-    /// The member with bit-vectors that are wide enough for a confirmation, if there is time and such a width.
-    fn wider<'a>(&self, member: &'a Slowed, others: &[Pattern]) -> anyhow::Result<Option<&'a Slowed>> {
-        if !self.may_confirm() {
-            return Ok(None);
-        }
-        let (cores, limit) = (self.cores(Purpose::Confirmation, &|| false), self.confirm_settings().confirm_limit);
-        let script = match widened(&member.script, &cores.slow(), limit, others, self.interrupt) {
-            Ok(Some(script)) => script,
-            Ok(None) | Err(OracleError::Interrupted) => return Ok(None),
-            Err(error) => return Err(error.into()),
-        };
+    /// The member with bit-vectors that are wide enough for a confirmation, if there is such a width.
+    fn wider<'a>(&self, member: &'a Slowed, others: &[Pattern]) -> Result<Option<&'a Slowed>, OracleError> {
+        let cores = self.cores(Purpose::Confirmation, &|| false);
+        let widening = Widening { slow: &cores.slow(), limit: self.confirm_settings().confirm_limit, known: others };
+        let Some(script) = widening.wider(&member.script, self.interrupt)? else { return Ok(None) };
         let size = Size::of(&script, self.target.dialect());
-        let wider = Slowed {
-            nearest: member.nearest.clone(),
-            unfinished: member.unfinished,
-            ..Slowed::new(member.raw, script, size)
-        };
+        let wider = Slowed { unfinished: member.unfinished, ..Slowed::new(member.raw, script, size) };
         Ok(Some(member.wider.get_or_init(|| Box::new(wider))))
     }
 
@@ -156,7 +149,8 @@ impl Bench<'_> {
 
     /// Finds out what makes the report better, as far as there is time.
     pub(super) fn complete(&self, found: &mut Investigated<'_>) -> anyhow::Result<()> {
-        match self.enrich(&mut found.defect, found.chosen) {
+        let narrow = found.members.iter().find(|member| member.raw == found.chosen.raw).unwrap_or(&found.chosen);
+        match self.enrich(&mut found.defect, found.chosen, narrow) {
             Err(error) if self.interrupt.is_set() => {
                 tracing::info!("stopped: {error}");
                 Ok(())
@@ -165,13 +159,13 @@ impl Bench<'_> {
         }
     }
 
-    /// Adds what is not needed for a confirmed defect, but makes its report better.
-    fn enrich(&self, defect: &mut Defect, chosen: &Slowed) -> anyhow::Result<()> {
+    /// Adds what is not needed for a confirmed defect, but makes its report better. `narrow` is `chosen` before any widening.
+    fn enrich(&self, defect: &mut Defect, chosen: &Slowed, narrow: &Slowed) -> anyhow::Result<()> {
         let Bench { args, target, pool, interrupt, .. } = self;
-        if let (None, Some(file)) = (&defect.pattern, &chosen.pattern_file) {
+        if let (None, Some(file)) = (&defect.pattern, &narrow.pattern_file) {
             // Peeling had no use for one.
             let name = defect.members.first().map_or_else(String::new, |member| member.name.clone());
-            defect.pattern = self.learned(&chosen.script, &name, file, None)?.map(|trial| pattern_report(&trial, 0));
+            defect.pattern = self.learned(&narrow.script, &name, file, None)?.map(|trial| pattern_report(&trial, 0));
         }
         let meter = self.expenses.meter(Purpose::Explanation);
         let variants = variants::run(&chosen.script, target, args.limit, pool, interrupt)?;

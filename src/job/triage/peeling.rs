@@ -93,25 +93,31 @@ impl Bench<'_> {
         }
     }
 
-    /// The defects that the runs among the inputs have learned, if they had the same solvers.
+    /// The defects that the runs among the inputs have learned, if they had the same solvers. What a run has not reduced to
+    /// the end is reduced here.
     fn learned_by_runs(&self, raws: &[Raw]) -> anyhow::Result<Vec<Found<Slowed>>> {
         let mut found = Vec::new();
         let dialect = self.target.dialect();
         for root in runs_of_these_solvers(self.args) {
             let defects = read_defects(&root)?;
-            for lesson in read_lessons(&root)? {
+            for lesson in read_lessons(&root)?.into_iter().filter(|lesson| !lesson.unfinished) {
                 let of_it = defects.iter().find(|defect| defect.record.id == lesson.id);
                 let is_of_it = |raw: &Raw| of_it.is_some_and(|defect| raw.instance.path.starts_with(&defect.folder));
                 let (Some(index), Some(core)) = (raws.iter().position(is_of_it), &lesson.core) else { continue };
                 let options = ParseOptions { dialect: Some(dialect) };
-                let script = parse(core, &format!("{}/known.jsonl", root.display()), &options)?;
+                let slowed = |text: &str| {
+                    let script = parse(text, &format!("{}/known.jsonl", root.display()), &options)?;
+                    let size = Size::of(&script, dialect);
+                    anyhow::Ok(Slowed::new(index, script, size))
+                };
                 let pattern = match &lesson.pattern {
                     Some(text) => known::read(text, "known.jsonl")?.into_iter().next(),
                     None => None,
                 };
                 let trial = pattern.clone().map(|pattern| Trial { pattern, slow: lesson.slow, tried: lesson.tried });
-                let size = Size::of(&script, dialect);
-                let core = Slowed { trial, ..Slowed::new(index, script, size) };
+                let wider = lesson.widened.as_deref().map(slowed).transpose()?;
+                let wider = wider.map(|wider| Box::new(wider).into()).unwrap_or_default();
+                let core = Slowed { trial, wider, ..slowed(core)? };
                 found.push(Found { index, core, pattern });
             }
         }
@@ -197,10 +203,10 @@ impl Ask for Peeling<'_> {
         let raw = &raws[candidate.index];
         if known.iter().any(|pattern| pattern.occurs(&candidate.script)) {
             // There was no time to take it out.
-            return Ok(Reduced::Not(Reason::NotTried(bench.stopped())));
+            return Ok(Reduced::Untried(Reason::NotTried(bench.stopped())));
         }
         if self.has_enough_defects() && !bench.reduced_file(&candidate.script, known).is_file() {
-            return Ok(Reduced::Not(Reason::NotTried(bench.stopped())));
+            return Ok(Reduced::Untried(Reason::NotTried(bench.stopped())));
         }
         let work = || {
             let reduced = bench.reduce_one(candidate.index, &candidate.script, known)?;
@@ -221,11 +227,9 @@ impl Ask for Peeling<'_> {
                 let pattern = slowed.trial.as_ref().map(|trial| Box::new(trial.pattern.clone()));
                 Reduced::Core(slowed, pattern)
             }
+            Err(reason @ Reason::NotTried(_)) => Reduced::Untried(reason),
             Err(reason) => {
-                if !matches!(reason, Reason::NotTried(_)) {
-                    // The list says how many the others are.
-                    progress!("{}: {reason}", raw.instance.name);
-                }
+                progress!("{}: {reason}", raw.instance.name);
                 Reduced::Not(reason)
             }
         })

@@ -47,6 +47,11 @@ pub(super) struct Slowed {
 }
 
 impl Slowed {
+    /// The form to confirm: the wider one if there is one.
+    pub(super) fn widest(&self) -> &Slowed {
+        self.wider.get().map_or(self, Box::as_ref)
+    }
+
     /// A reduced form of which nothing else is known.
     pub(super) fn new(raw: usize, script: Script, size: Size) -> Self {
         Slowed {
