@@ -41,6 +41,13 @@ pub struct Fit {
     pub exceeded_at: Vec<f64>,
 }
 
+impl Fit {
+    /// Whether the confidence interval rules out that the time does not grow at all.
+    pub fn shows_growth(&self) -> bool {
+        self.low > if self.form == Form::Polynomial { 0.0 } else { 1.0 }
+    }
+}
+
 /// What the points say of the target's growth.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]

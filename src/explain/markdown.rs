@@ -113,6 +113,9 @@ fn law_in_words(law: &Law, title: &str, limit: f64) -> String {
             "**Too few points** for a law: {usable} of the four sizes that it takes have an answer that took {NOISE_SECONDS} s or \
              more of work."
         ),
+        Law::Fitted(fit) if !fit.shows_growth() => {
+            format!("**No clear law**: the times of {} sizes do not show growth with 95 % confidence.", fit.points)
+        }
         Law::Fitted(fit) => fitted_in_words(fit, title),
     }
 }

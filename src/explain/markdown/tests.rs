@@ -82,6 +82,8 @@ fn growth_is_told_by_a_law_and_a_table() {
         points: 4,
         exceeded_at: vec![20.0],
     };
+    let unclear = Law::Fitted(Fit { low: 0.93, ..fit.clone() });
+    assert!(law_in_words(&unclear, "assertions", 5.0).starts_with("**No clear law**"));
     let along = |law, budget_ended| Along {
         dimension: Dimension::StringLengths,
         points: vec![point(0.25, 3.0, measured("sat", 0.5, false)), point(1.0, 10.0, measured("timeout", 5.003, true))],
