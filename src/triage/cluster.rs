@@ -17,6 +17,21 @@ use crate::trace::{Trace, similarity};
 const ALIKE: f64 = 0.9;
 /// Operators that tell little of what makes a solver slow.
 const GENERIC: [&str; 7] = ["<", "<=", ">", ">=", "+", "-", "*"];
+/// The same of bit-vectors: operators that adapt widths, and comparisons.
+const GENERIC_BITS: [&str; 12] = [
+    "extract",
+    "concat",
+    "zero_extend",
+    "sign_extend",
+    "bvult",
+    "bvule",
+    "bvugt",
+    "bvuge",
+    "bvslt",
+    "bvsle",
+    "bvsgt",
+    "bvsge",
+];
 
 /// The shape of a script: equal for scripts that are the same up to names, literals, widths of bit-vectors and other
 /// indices, the logic, and on which side of an equation its literal stands.
@@ -147,7 +162,11 @@ impl fmt::Display for Hint {
 
 /// The operators that tell what makes a script slow.
 fn operators(script: &Script) -> BTreeSet<&'static str> {
-    script.telling_operators().into_iter().filter(|name| !GENERIC.contains(name)).collect()
+    script
+        .telling_operators()
+        .into_iter()
+        .filter(|name| !GENERIC.contains(name) && !GENERIC_BITS.contains(name))
+        .collect()
 }
 
 #[cfg(test)]
@@ -171,6 +190,14 @@ mod tests {
         let (one, other, trace) = (script(one), script(other), trace());
         let kin = |script| Kin { script, trace: Some(&trace), finished: true };
         Hint::of(&kin(&one), &kin(&other)).map(|hint| hint.to_string())
+    }
+
+    #[test]
+    fn slices_and_comparisons_of_bit_vectors_tell_nothing() {
+        let of = |term: &str| format!("(declare-fun v () (_ BitVec 8))(assert {term})");
+        let remainder = of("(bvult #x0 ((_ extract 3 0) (bvurem v v)))");
+        assert_eq!(hint(&remainder, &of("(bvult #x0 ((_ extract 3 0) (bvmul v v)))")), None);
+        assert_eq!(hint(&remainder, &of("(= v (bvurem v v))")).as_deref(), Some("the same operators: `bvurem`"));
     }
 
     #[test]

@@ -94,21 +94,25 @@ impl Bench<'_> {
     }
 
     /// The defects that the runs among the inputs have learned, if they had the same solvers. What a run has not reduced to
-    /// the end is reduced here.
+    /// the end is reduced here, unless it is confirmed and the budget might not suffice to get as far.
     fn learned_by_runs(&self, raws: &[Raw]) -> anyhow::Result<Vec<Found<Slowed>>> {
         let mut found = Vec::new();
         let dialect = self.target.dialect();
         for root in runs_of_these_solvers(self.args) {
             let defects = read_defects(&root)?;
-            for lesson in read_lessons(&root)?.into_iter().filter(|lesson| !lesson.unfinished) {
+            for lesson in read_lessons(&root)? {
                 let of_it = defects.iter().find(|defect| defect.record.id == lesson.id);
                 let is_of_it = |raw: &Raw| of_it.is_some_and(|defect| raw.instance.path.starts_with(&defect.folder));
                 let (Some(index), Some(core)) = (raws.iter().position(is_of_it), &lesson.core) else { continue };
+                if lesson.unfinished && !(raws[index].confirmed_by_run && self.args.budget.is_some()) {
+                    continue;
+                }
                 let options = ParseOptions { dialect: Some(dialect) };
                 let slowed = |text: &str| {
                     let script = parse(text, &format!("{}/known.jsonl", root.display()), &options)?;
                     let size = Size::of(&script, dialect);
-                    anyhow::Ok(Slowed::new(index, script, size))
+                    let unfinished = lesson.unfinished.then_some(size.bytes);
+                    anyhow::Ok(Slowed { unfinished, ..Slowed::new(index, script, size) })
                 };
                 let pattern = match &lesson.pattern {
                     Some(text) => known::read(text, "known.jsonl")?.into_iter().next(),
