@@ -32,7 +32,7 @@ for logic in $logics; do
     # FuzzSMT's QF_AUFBV has no functions unless they are asked for.
     functions=()
     [[ $logic == qf-aufbv && $* != *-functions* ]] && functions=(--min-functions 1 --max-functions 2)
-    "$program" generate "$logic" ${functions[@]+"${functions[@]}"} -n "$count" --seed 1 --dialect smtlib-2.6 "$@" --out "$folder" >/dev/null
+    "$program" generate "$logic" ${functions[@]+"${functions[@]}"} -n "$count" --seed 1 --dialect smtlib-2.6 "$@" --out "$folder" --quiet
     sizes=$(find "$folder" -name '*.smt2' -printf '%s\n' | sort -n |
         awk '{ size[NR] = $1 } END { printf "%d | %d | %d | %d", NR, size[1], size[int((NR + 1) / 2)], size[NR] }')
     # A formula that is read says so; one that is not says something else before that, or ends the process.
