@@ -117,3 +117,12 @@ fn setup_runs_no_python_file_of_the_working_folder() {
         .assert()
         .success();
 }
+
+#[test]
+fn runs_without_a_folder_are_numbered() {
+    let folder = folder();
+    for name in ["runs/fuzz-001", "runs/fuzz-002"] {
+        let printed = run(folder.path(), "fuzz --pop 2 --evaluations 2 --no-confirm --no-learn --no-hunt", 0);
+        assert!(printed.contains(name) && folder.path().join(name).join("summary.json").is_file(), "{printed}");
+    }
+}

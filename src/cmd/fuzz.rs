@@ -16,6 +16,7 @@ use crate::exit::Status;
 use crate::generator;
 use crate::job::fuzz::{self as job, Afterwards, Asked, Course};
 use crate::job::patterns::patterns_at;
+use crate::job::place::first_free;
 use crate::number::{positive, whole};
 use crate::search::Variant;
 use crate::solver::likeness;
@@ -160,8 +161,8 @@ pub struct FuzzArgs {
     /// without a budget, it may take a twentieth of the run's core time, or one minute if that is more
     #[arg(long, help_heading = AFTERWARDS)]
     pub no_hunt: bool,
-    /// Where to record the run; must not exist
-    #[arg(long, short, value_name = "DIR", required_unless_present = "resume", conflicts_with = "resume", help_heading = OUTPUT)]
+    /// Where to record the run; must not exist [default: runs/fuzz-001, or the next free number]
+    #[arg(long, short, value_name = "DIR", conflicts_with = "resume", help_heading = OUTPUT)]
     pub out: Option<PathBuf>,
     /// Continue the run in DIR; only when to stop and confirmation may change
     #[arg(long, value_name = "DIR", conflicts_with = "replay", help_heading = OUTPUT)]
@@ -238,13 +239,12 @@ impl FuzzArgs {
         })
     }
 
-    /// What is to be done.
-    fn course(&self) -> anyhow::Result<Course<'_>> {
-        Ok(match (&self.resume, &self.replay, &self.out) {
-            (Some(root), _, _) => Course::Resumed(self.asked()?, root),
-            (None, Some(root), Some(out)) => Course::Replayed(root, out),
-            (None, None, Some(out)) => Course::New(self.asked()?, out),
-            (None, _, None) => anyhow::bail!("--out DIR is missing"),
+    /// What is to be done; a new record goes to `out`.
+    fn course<'a>(&'a self, out: &'a Path) -> anyhow::Result<Course<'a>> {
+        Ok(match (&self.resume, &self.replay) {
+            (Some(root), _) => Course::Resumed(self.asked()?, root),
+            (None, Some(root)) => Course::Replayed(root, out),
+            (None, None) => Course::New(self.asked()?, out),
         })
     }
 
@@ -268,7 +268,8 @@ impl FuzzArgs {
 /// # Errors
 /// When the user asks for what cannot be had, a solver is missing, or results cannot be written.
 pub fn run(args: &FuzzArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
-    let fuzzed = job::run(|| args.course(), &args.afterwards(), interrupt)?;
+    let out = args.out.clone().unwrap_or_else(|| first_free("runs/fuzz"));
+    let fuzzed = job::run(|| args.course(&out), &args.afterwards(), interrupt)?;
     fuzzed.print(args.json, output).context("cannot write the summary")?;
     Ok(match () {
         () if fuzzed.is_interrupted => Status::Interrupted,

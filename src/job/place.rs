@@ -1,6 +1,6 @@
 //! Where results go, and what is read there: told apart before anything runs.
 
-use std::path::{Path, absolute};
+use std::path::{Path, PathBuf, absolute};
 
 use super::destination::{Destination, OutputError};
 use crate::exit::NotWritten;
@@ -15,6 +15,12 @@ pub(crate) fn is_within(path: &Path, folder: &Path) -> bool {
     let (Ok(path), Ok(folder)) = (absolute(path), folder.canonicalize()) else { return false };
     let there = path.ancestors().find_map(|part| part.canonicalize().ok());
     there.is_some_and(|there| there.starts_with(folder))
+}
+
+/// The first of `STEM-001`, `STEM-002`, … that does not exist.
+pub(crate) fn first_free(stem: &str) -> PathBuf {
+    let mut paths = (1..=u32::MAX).map(|number| PathBuf::from(format!("{stem}-{number:03}")));
+    paths.find(|path| !path.exists()).unwrap_or_else(|| stem.into())
 }
 
 /// Removes a folder, if it is there.
