@@ -220,7 +220,9 @@ fn versions_are_compared_and_findings_become_few_defects() {
     matrix::run(&args, &Interrupt::new(), &mut output).unwrap_or_else(|error| panic!("{error:#}"));
     let matrix: serde_json::Value = serde_json::from_slice(&output).expect("JSON");
     assert_eq!(matrix["rows"][0]["first_bad"], "z3str3@4.8.10", "{matrix:#}");
-    assert_eq!(matrix["rows"][0]["first_good"], "z3@5.4.1", "{matrix:#}");
+    // Z3 5.4.1 answers, but with another string solver: that is no fix of Z3str3.
+    assert_eq!(matrix["rows"][0]["cells"][1]["verdict"], "answers", "{matrix:#}");
+    assert_eq!(matrix["rows"][0]["first_good"], serde_json::Value::Null, "{matrix:#}");
     assert_eq!(matrix["rows"][1]["first_bad"], serde_json::Value::Null, "{matrix:#}");
     for file in ["matrix.svg", "matrix.png", "matrix.csv", "matrix.md"] {
         assert!(folder.path().join("matrix").join(file).is_file(), "{file}");
