@@ -13,10 +13,10 @@ use crate::record::{RecordError, names, read_rows, read_summary};
 /// What one run came to. Means are over the result set.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct RunMeasures {
-    /// Lines of the target that any script of the run ran (the paper's `Tot_lines`).
-    pub total_lines: f64,
-    /// Lines that a script of the result set ran (`Avg_lines`).
-    pub mean_lines: f64,
+    /// Lines of the target that any script of the run ran (the paper's `Tot_lines`); none without an instrumented target.
+    pub total_lines: Option<f64>,
+    /// Lines that a script of the result set ran (`Avg_lines`); none without an instrumented target.
+    pub mean_lines: Option<f64>,
     /// Eq. 1, seconds (`Avg_tScore`).
     pub mean_t_score: f64,
     /// Scripts of the result set on which the target ran out of time or memory at the measure limit (`Num_timeout`).
@@ -29,8 +29,8 @@ pub struct RunMeasures {
     pub evaluations: f64,
     /// Generations after generation 0.
     pub generations: f64,
-    /// Of the result set (see `campaign::hypervolume_of`).
-    pub hypervolume: f64,
+    /// Of the result set (see `campaign::hypervolume_of`); none without an instrumented target.
+    pub hypervolume: Option<f64>,
     /// CPU seconds of solvers that the search was charged with.
     pub charged_seconds: f64,
     /// CPU seconds after which the mean t-score stayed within 5 % of its final value.
@@ -91,15 +91,15 @@ impl RunMeasures {
             convergence(&points).unwrap_or(0.0)
         };
         RunMeasures {
-            total_lines: summary.total_lines.unwrap_or(0) as f64,
-            mean_lines: summary.mean_lines.unwrap_or(0.0),
+            total_lines: summary.total_lines.map(|lines| lines as f64),
+            mean_lines: summary.mean_lines,
             mean_t_score: summary.mean_t_score,
             timeouts: results.iter().filter(slow).count() as f64,
             defects: results.iter().filter(slow).filter(quick).count() as f64,
             mean_complexity: summary.mean_complexity,
             evaluations: summary.evaluations as f64,
             generations: f64::from(summary.generations),
-            hypervolume: summary.hypervolume.unwrap_or(0.0),
+            hypervolume: summary.hypervolume,
             charged_seconds: summary.charged_seconds,
             convergence_seconds: t_score(|row| row.charged_seconds),
             convergence_generation: t_score(|row| f64::from(row.generation)),

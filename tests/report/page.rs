@@ -297,6 +297,13 @@ fn solver_time_is_that_of_the_whole_run_and_lines_are_told_where_they_are_counte
         !page.contains("lines of the target covered") && !page.contains("convergence-lines"),
         "nothing counted them"
     );
+
+    let counted = folder.path().join("counted");
+    make_run(&counted, "only-time", 1);
+    let both = folder.path().join("both");
+    report(&[&root, &counted], &both);
+    let lines = fs::read_to_string(both.join("plots/convergence-lines.csv")).unwrap();
+    assert!(lines.contains("only-time") && !lines.contains("default"), "no curve at 0 beside a real one: {lines}");
 }
 
 #[test]

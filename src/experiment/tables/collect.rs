@@ -16,9 +16,9 @@ pub struct ArmRuns<'a> {
 }
 
 impl ArmRuns<'_> {
-    /// The values of a measure, one for each run.
+    /// The values of a measure, one for each run that measured it.
     pub fn values(&self, measure: &Measure) -> Vec<f64> {
-        self.runs.iter().map(|(_, _, run)| (measure.of)(run)).collect()
+        self.runs.iter().filter_map(|(_, _, run)| (measure.of)(run)).collect()
     }
 }
 
@@ -81,10 +81,11 @@ pub(super) fn runs_csv(collected: &Collected<'_>) -> String {
         for (repeat, _, run) in &arm.runs {
             let seed = collected.plan.seed_of(*repeat);
             let mut record = vec![arm.arm.name.clone(), repeat.to_string(), seed.to_string()];
-            record.extend(MEASURES.iter().map(|measure| (measure.of)(run).to_string()));
+            let cell = |measure: &Measure| (measure.of)(run).map(|value| value.to_string()).unwrap_or_default();
+            record.extend(MEASURES.iter().map(cell));
             let others = [run.convergence_generation, run.core_seconds, run.solved_in_a_second, run.solved];
             record.extend(others.map(|value| value.to_string()));
-            record.extend(triage.iter().map(|measure| (measure.of)(run).to_string()));
+            record.extend(triage.iter().map(cell));
             records.push(record);
         }
     }

@@ -14,8 +14,8 @@ pub struct Measure {
     pub unit: &'static str,
     /// Digits after the decimal point.
     pub digits: usize,
-    /// Reads it.
-    pub of: fn(&RunMeasures) -> f64,
+    /// Reads it; none if the run did not measure it.
+    pub of: fn(&RunMeasures) -> Option<f64>,
     /// What the paper found.
     pub paper: fn(&PaperRow) -> Option<f64>,
 }
@@ -44,29 +44,30 @@ impl Measure {
         Self::new("total_lines", "Tot_lines", "lines", 1, |run| run.total_lines).printed(|paper| paper.total_lines);
     pub const MEAN_LINES: Self =
         Self::new("mean_lines", "Avg_lines", "lines", 1, |run| run.mean_lines).printed(|paper| paper.mean_lines);
-    pub const MEAN_T_SCORE: Self =
-        Self::new("mean_t_score", "Avg_tScore", "s", 2, |run| run.mean_t_score).printed(|paper| paper.mean_t_score);
+    pub const MEAN_T_SCORE: Self = Self::new("mean_t_score", "Avg_tScore", "s", 2, |run| Some(run.mean_t_score))
+        .printed(|paper| paper.mean_t_score);
     pub const TIMEOUTS: Self =
-        Self::new("timeouts", "Num_timeout", "", 1, |run| run.timeouts).printed(|paper| paper.timeouts);
-    pub const MEAN_COMPLEXITY: Self = Self::new("mean_complexity", "Avg_complexity", "", 2, |run| run.mean_complexity)
-        .printed(|paper| paper.mean_complexity);
-    pub const EVALUATIONS: Self = Self::new("evaluations", "Evaluations", "", 1, |run| run.evaluations);
-    pub const DEFECTS: Self = Self::new("defects", "Defects", "", 1, |run| run.defects);
+        Self::new("timeouts", "Num_timeout", "", 1, |run| Some(run.timeouts)).printed(|paper| paper.timeouts);
+    pub const MEAN_COMPLEXITY: Self =
+        Self::new("mean_complexity", "Avg_complexity", "", 2, |run| Some(run.mean_complexity))
+            .printed(|paper| paper.mean_complexity);
+    pub const EVALUATIONS: Self = Self::new("evaluations", "Evaluations", "", 1, |run| Some(run.evaluations));
+    pub const DEFECTS: Self = Self::new("defects", "Defects", "", 1, |run| Some(run.defects));
     pub const HYPERVOLUME: Self = Self::new("hypervolume", "Hypervolume", "", 2, |run| run.hypervolume);
-    pub const GENERATIONS: Self = Self::new("generations", "Generations", "", 1, |run| run.generations);
+    pub const GENERATIONS: Self = Self::new("generations", "Generations", "", 1, |run| Some(run.generations));
     pub const CONVERGENCE_SECONDS: Self =
-        Self::new("convergence_seconds", "Convergence", "CPU s", 0, |run| run.convergence_seconds);
+        Self::new("convergence_seconds", "Convergence", "CPU s", 0, |run| Some(run.convergence_seconds));
     pub const CHARGED_SECONDS: Self =
-        Self::new("charged_seconds", "Solver time", "CPU s", 1, |run| run.charged_seconds);
-    pub const CORE_SECONDS: Self = Self::new("core_seconds", "Core time", "CPU s", 0, |run| run.core_seconds);
+        Self::new("charged_seconds", "Solver time", "CPU s", 1, |run| Some(run.charged_seconds));
+    pub const CORE_SECONDS: Self = Self::new("core_seconds", "Core time", "CPU s", 0, |run| Some(run.core_seconds));
     pub const SOLVED_IN_A_SECOND: Self =
-        Self::new("solved_in_a_second", "Solved in 1 s", "%", 1, |run| run.solved_in_a_second);
-    pub const SOLVED: Self = Self::new("solved", "Solved", "%", 1, |run| run.solved);
-    pub const DISTINCT: Self = Self::new("distinct", "Distinct", "", 1, RunMeasures::distinct);
+        Self::new("solved_in_a_second", "Solved in 1 s", "%", 1, |run| Some(run.solved_in_a_second));
+    pub const SOLVED: Self = Self::new("solved", "Solved", "%", 1, |run| Some(run.solved));
+    pub const DISTINCT: Self = Self::new("distinct", "Distinct", "", 1, |run| Some(run.distinct()));
     pub const DISTINCT_UNLIKE: Self =
-        Self::new("distinct_unlike", "Distinct, none like another", "", 1, RunMeasures::distinct_unlike);
+        Self::new("distinct_unlike", "Distinct, none like another", "", 1, |run| Some(run.distinct_unlike()));
     pub const ALL_SECONDS: Self =
-        Self::new("all_seconds", "Solver time with triage", "CPU s", 1, RunMeasures::all_seconds);
+        Self::new("all_seconds", "Solver time with triage", "CPU s", 1, |run| Some(run.all_seconds()));
 }
 
 impl Measure {
@@ -76,7 +77,7 @@ impl Measure {
         title: &'static str,
         unit: &'static str,
         digits: usize,
-        of: fn(&RunMeasures) -> f64,
+        of: fn(&RunMeasures) -> Option<f64>,
     ) -> Self {
         Measure { key, title, unit, digits, of, paper: |_| None }
     }

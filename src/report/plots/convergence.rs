@@ -49,6 +49,13 @@ struct Quantity {
     from_zero: bool,
 }
 
+impl Quantity {
+    /// Whether only runs with an instrumented target have it.
+    fn needs_coverage(&self) -> bool {
+        self.axis.contains("lines")
+    }
+}
+
 const COST: &str = "solver CPU time charged to the search [s]";
 
 const QUANTITIES: [Quantity; 5] = [
@@ -139,7 +146,7 @@ pub(super) fn rate_figure(study: &Study) -> Figure {
 pub(super) fn figures(study: &Study) -> Vec<Figure> {
     let counts = study.runs().any(|run| run.total_lines().is_some() || run.generations.is_empty());
     // Where nothing counted lines there is nothing to say of them.
-    let is_told = |quantity: &&Quantity| counts || !quantity.axis.contains("lines");
+    let is_told = |quantity: &&Quantity| counts || !quantity.needs_coverage();
     let discovery = study.runs().any(|run| run.discovery.is_some()).then_some(&DISCOVERY);
     QUANTITIES.iter().filter(is_told).chain(discovery).map(|quantity| figure(study, quantity)).collect()
 }
@@ -175,6 +182,8 @@ fn of_each_run(arm: &Arm, quantity: &Quantity) -> Vec<Steps> {
         if quantity.by_generation { f64::from(row.generation) } else { row.charged_seconds }
     };
     let curve = |run: &Run| match quantity.of {
+        // Its records have 0 lines in every generation.
+        _ if quantity.needs_coverage() && run.total_lines().is_none() => Steps::new(),
         Of::Generation(of) => run.generations.iter().map(|row| (place(row), of(row))).collect(),
         Of::Run(of) => of(run),
     };
