@@ -2,13 +2,14 @@
 # Reproduces results/NAME-SCALE: runs experiments/NAME.toml at that scale, and puts its plan and tables there, and for campaigns
 # also their plots and versions. After an interrupt it continues where it was. (table1 evening: hours on two cores)
 #
-#   scripts/results.sh [NAME] [SCALE] [FOLDER]     default: table1, evening, results/NAME-SCALE
+#   scripts/results.sh [NAME [SCALE [FOLDER [further options of `experiment run`]]]]     default: table1, evening, results/NAME-SCALE
 set -euo pipefail
 cd "$(dirname "$0")/.."
 name=${1:-table1}
 scale=${2:-evening}
 runs=runs/$name-$scale
 results=${3:-results/$name-$scale}
+shift $(($# < 3 ? $# : 3))
 
 # Now, not after half an hour of the other arms.
 if grep -q '^[^#]*minimise-with.*ddsmt' "experiments/$name.toml" && ! command -v ddsmt >/dev/null; then
@@ -19,7 +20,7 @@ scripts/requirements.sh
 cargo build --release --locked
 program=${CARGO_TARGET_DIR:-target}/release/mulstringfuzz
 "$program" setup
-"$program" experiment run "experiments/$name.toml" --scale "$scale" --out "$runs"
+"$program" experiment run "experiments/$name.toml" --scale "$scale" --out "$runs" "$@"
 "$program" experiment tables --out "$runs" >/dev/null
 
 mkdir -p "$results"

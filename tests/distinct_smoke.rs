@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use installed::{built, solver};
+use installed::solver;
 use mulstringfuzz::experiment::{Discovery, Triaged};
 use nix::sys::signal::{Signal, killpg};
 use nix::unistd::Pid;
@@ -16,27 +16,12 @@ use nix::unistd::Pid;
 /// Far above what anything takes on a busy machine.
 const PATIENCE: Duration = Duration::from_mins(5);
 
-/// The experiment without all arms but these.
-fn shortened(arms: &[&str]) -> String {
+/// Runs, or continues, one arm beside the baseline `diverse-learn`.
+fn run_again(folder: &Path, arm: &str) -> Command {
     let spec = Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments/distinct.toml");
-    let text = fs::read_to_string(spec).expect("the specification");
-    let (head, rest) = text.split_once("[[arm]]").expect("arms");
-    let wanted = |arm: &&str| arms.iter().any(|name| arm.contains(&format!("name = \"{name}\"")));
-    rest.split("[[arm]]").filter(wanted).fold(head.to_owned(), |spec, arm| spec + "[[arm]]" + arm)
-}
-
-fn run_again(folder: &Path) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
-    command.current_dir(folder).args([
-        "experiment",
-        "run",
-        "distinct.toml",
-        "--scale",
-        "smoke",
-        "--quiet",
-        "--jobs",
-        "1",
-    ]);
+    command.current_dir(folder).args(["experiment", "run"]).arg(spec);
+    command.args(["--arms", arm, "--scale", "smoke", "--quiet", "--jobs", "1"]);
     command
 }
 
@@ -52,12 +37,10 @@ fn keeps_a_cost(folder: &Path) -> bool {
 fn a_killed_triage_goes_on_and_arms_are_compared_by_distinct_defects() {
     solver("z3str3");
     solver("cvc4");
-    built("z3str3-gcov@4.8.10");
     let scratch = tempfile::tempdir().expect("a folder");
     let folder = scratch.path();
-    fs::write(folder.join("distinct.toml"), shortened(&["random", "diverse-learn"])).expect("a specification");
 
-    let mut first = run_again(folder).process_group(0).stdout(Stdio::null()).spawn().expect("it starts");
+    let mut first = run_again(folder, "random").process_group(0).stdout(Stdio::null()).spawn().expect("it starts");
     let begun = Instant::now();
     let home = folder.join("runs/distinct-smoke/runs");
     while !keeps_a_cost(&home) && first.try_wait().expect("our child").is_none() && begun.elapsed() < PATIENCE {
@@ -68,7 +51,7 @@ fn a_killed_triage_goes_on_and_arms_are_compared_by_distinct_defects() {
     let _ = killpg(group, Signal::SIGKILL);
     first.wait().expect("our child");
 
-    let output = run_again(folder).output().expect("it starts");
+    let output = run_again(folder, "random").output().expect("it starts");
     let said = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success(), "{said}");
     let printed = String::from_utf8_lossy(&output.stdout);
@@ -91,6 +74,9 @@ fn a_killed_triage_goes_on_and_arms_are_compared_by_distinct_defects() {
         before.lines().next().is_some_and(|head| head.ends_with("distinct,distinct_unlike,all_seconds")),
         "{before}"
     );
-    assert!(run_again(folder).stdout(Stdio::null()).status().expect("it starts").success());
+    assert!(before.contains("\nrandom,1,1,,,"), "lines that nobody counted are not 0: {before}");
+    assert!(!tables.join("compare-timeouts.csv").exists(), "only distinct defects are compared");
+    // The arm `random` stays in the folder although it is not named.
+    assert!(run_again(folder, "diverse-learn").stdout(Stdio::null()).status().expect("it starts").success());
     assert_eq!(fs::read_to_string(tables.join("runs.csv")).expect("the runs"), before, "nothing is left to do");
 }

@@ -17,6 +17,8 @@ pub enum Compute {
     Results,
     /// Every arm against the baseline: Mann-Whitney U and Vargha-Delaney A12.
     Comparison,
+    /// The same for the distinct defects alone (needs `triage`).
+    Distinct,
     /// Convergence time and timeouts relative to the baseline (Fig. 6).
     Relative,
     /// How much of the result sets the target solves in a second and at all (RQ1, Fig. 3).
@@ -54,6 +56,7 @@ impl Compute {
         match self {
             Compute::Results => "results",
             Compute::Comparison => "comparison",
+            Compute::Distinct => "distinct",
             Compute::Relative => "relative",
             Compute::Solved => "solved",
             Compute::Fronts => "fronts",

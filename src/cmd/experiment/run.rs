@@ -34,6 +34,9 @@ pub struct RunArgs {
     /// Runs at once on this machine, one core each [default: all cores]
     #[arg(long, short, value_name = "N", value_parser = positive::<NonZeroUsize>)]
     jobs: Option<NonZeroUsize>,
+    /// Only these arms and the baseline, separated by commas; more can be added later [default: all]
+    #[arg(long, value_name = "NAMES", value_delimiter = ',')]
+    arms: Vec<String>,
     /// Runs of each arm, instead of the scale's; more can be added later
     #[arg(long, value_name = "N")]
     repeats: Option<u32>,
@@ -83,7 +86,14 @@ impl RunArgs {
                 (folder.root().to_owned(), folder.plan().clone())
             }
         };
-        Ok(ExperimentFolder::create(&root, self.adjustments().applied(plan)?)?)
+        let mut adjustments = self.adjustments();
+        if !self.arms.is_empty()
+            && let Ok(begun) = ExperimentFolder::open(&root)
+        {
+            // A folder never loses an arm.
+            adjustments.arms.extend(begun.plan().arms.iter().map(|arm| arm.name.clone()));
+        }
+        Ok(ExperimentFolder::create(&root, adjustments.applied(plan)?)?)
     }
 
     /// What the command line says of the plan.
@@ -95,6 +105,7 @@ impl RunArgs {
             seeds: self.seeds.clone(),
             limit: self.limit,
             solver_budget: self.solver_budget,
+            arms: self.arms.clone(),
             repeats: self.repeats,
             seed: self.seed,
         }

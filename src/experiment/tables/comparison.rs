@@ -22,8 +22,15 @@ const TRIAGED: [Measure; 2] = [Measure::DISTINCT, Measure::DISTINCT_UNLIKE];
 
 /// The tables.
 pub(super) fn tables(collected: &Collected<'_>) -> Vec<Table> {
+    let mut tables = distinct_tables(collected);
+    tables.extend(COMPARED.iter().map(|measure| table(collected, measure)));
+    tables
+}
+
+/// The tables of distinct defects; none if runs are not triaged.
+pub(super) fn distinct_tables(collected: &Collected<'_>) -> Vec<Table> {
     let triage: &[Measure] = if collected.campaigns.triages() { &TRIAGED } else { &[] };
-    triage.iter().chain(&COMPARED).map(|measure| table(collected, measure)).collect()
+    triage.iter().map(|measure| table(collected, measure)).collect()
 }
 
 fn table(collected: &Collected<'_>, measure: &Measure) -> Table {

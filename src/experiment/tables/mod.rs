@@ -60,6 +60,9 @@ impl<'a> Tables<'a> {
                         Compute::Relative => all.push(relative::table(&collected)),
                         Compute::Solved => all.push(solved::table(&collected)),
                         Compute::Fronts => all.push(fronts::table(&collected)?),
+                        // The whole comparison begins with these tables.
+                        Compute::Distinct if folder.plan().compute.contains(&Compute::Comparison) => {}
+                        Compute::Distinct => all.extend(comparison::distinct_tables(&collected)),
                         Compute::Discovery => all.extend(discovery::tables(&collected)?),
                         Compute::Iterations
                         | Compute::Sizes
