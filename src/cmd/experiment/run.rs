@@ -34,7 +34,8 @@ pub struct RunArgs {
     /// Runs at once on this machine, one core each [default: all cores]
     #[arg(long, short, value_name = "N", value_parser = positive::<NonZeroUsize>)]
     jobs: Option<NonZeroUsize>,
-    /// Only these arms and the baseline, separated by commas; more can be added later [default: all]
+    /// Arms of the specification to run, separated by commas. The baseline is always run, and so are arms begun earlier
+    /// [default: all]
     #[arg(long, value_name = "NAMES", value_delimiter = ',')]
     arms: Vec<String>,
     /// Runs of each arm, instead of the scale's; more can be added later

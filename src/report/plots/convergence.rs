@@ -213,15 +213,16 @@ fn draw(study: &Study, quantity: &Quantity, curves: &[Vec<Band>]) -> Drawing {
         quantity.axis,
         if quantity.from_zero { Scale::linear_from_zero(values) } else { Scale::linear(values) },
     );
-    let legend: Vec<Entry> = study.arms.iter().enumerate().map(|(number, arm)| line_entry(number, &arm.name)).collect();
+    let drawn = || curves.iter().enumerate().filter(|(_, curve)| !curve.is_empty());
+    let legend: Vec<Entry> = drawn().map(|(arm, _)| line_entry(arm, &study.arms[arm].name)).collect();
     let size = if quantity.by_generation { WIDE } else { HALF };
     let chart = Chart::new(size, &x, &y, &legend);
-    for (arm, curve) in curves.iter().enumerate().filter(|(arm, _)| study.arms[*arm].runs.len() > 1) {
+    for (arm, curve) in drawn().filter(|(arm, _)| study.arms[*arm].runs.len() > 1) {
         let upper = steps(curve, |band| band.high, quantity.by_generation);
         let lower = steps(curve, |band| band.low, quantity.by_generation).into_iter().rev();
         chart.area(&upper.into_iter().chain(lower).collect::<Vec<_>>(), Ink::Series(arm), 0.16);
     }
-    for (arm, curve) in curves.iter().enumerate() {
+    for (arm, curve) in drawn() {
         chart.line(&steps(curve, |band| band.median, quantity.by_generation), arm_stroke(arm));
     }
     chart.finish()
