@@ -129,8 +129,8 @@ pub fn peel<A: Ask>(
 ) -> Result<Harvest<A::Core, A::Reason>, A::Error> {
     let mut harvest = Harvest { defects: Vec::new(), others: Vec::new() };
     let mut queue: VecDeque<Candidate> = candidates.into();
-    for pattern in known {
-        let explained = take_out(pattern, None, &mut queue, ask)?;
+    for (index, pattern) in known.iter().enumerate() {
+        let explained = take_out(&known[..=index], None, &mut queue, ask)?;
         let reason = ask.explained_by(pattern);
         harvest.others.extend(explained.into_iter().map(|index| (index, reason.clone())));
     }
@@ -139,7 +139,7 @@ pub fn peel<A: Ask>(
         let before = queue.len();
         queue.retain(|candidate| candidate.index != found.index);
         if queue.len() < before {
-            patterns.extend(add(found, &mut harvest.defects, &mut queue, ask, on_defect)?);
+            add(found, &mut patterns, &mut harvest.defects, &mut queue, ask, on_defect)?;
         }
     }
     loop {
@@ -150,7 +150,7 @@ pub fn peel<A: Ask>(
         match ask.core(&candidate, &patterns, &others)? {
             Reduced::Core(core, pattern) => {
                 let found = Found { index: candidate.index, core, pattern: pattern.map(|pattern| *pattern) };
-                patterns.extend(add(found, &mut harvest.defects, &mut queue, ask, on_defect)?);
+                add(found, &mut patterns, &mut harvest.defects, &mut queue, ask, on_defect)?;
             }
             Reduced::Untried(reason) => harvest.others.push((candidate.index, reason)),
             Reduced::Not(reason) => match candidate.without.last() {
@@ -163,31 +163,33 @@ pub fn peel<A: Ask>(
     Ok(harvest)
 }
 
-/// Adds a core to the defect of its shape, or as a defect of its own, whose pattern is taken out of the queue; answers that
-/// pattern.
+/// Adds a core to the defect of its shape, or as a defect of its own, whose pattern joins `patterns` and is taken out of
+/// the queue.
 fn add<A: Ask>(
     found: Found<A::Core>,
+    patterns: &mut Vec<Pattern>,
     defects: &mut Vec<Peeled<A::Core>>,
     queue: &mut VecDeque<Candidate>,
     ask: &A,
     on_defect: &mut dyn FnMut(&Peeled<A::Core>),
-) -> Result<Option<Pattern>, A::Error> {
+) -> Result<(), A::Error> {
     let Found { index, core, pattern } = found;
     let shaped = shape(ask.script(&core));
     if let Some(defect) = defects.iter_mut().find(|defect| shape(ask.script(&defect.core)) == shaped) {
         defect.members.push(index);
         defect.twins.push((index, core));
-        return Ok(None);
+        return Ok(());
     }
     let mut defect = Peeled { core, twins: Vec::new(), pattern: pattern.clone(), members: vec![index] };
-    if let Some(pattern) = &pattern {
-        absorb(pattern, &mut defect, defects, queue, ask)?;
-        let explained = take_out(pattern, Some(defects.len()), queue, ask)?;
+    if let Some(pattern) = pattern {
+        absorb(&pattern, &mut defect, defects, queue, ask)?;
+        patterns.push(pattern);
+        let explained = take_out(patterns, Some(defects.len()), queue, ask)?;
         defect.members.extend(explained);
     }
     on_defect(&defect);
     defects.push(defect);
-    Ok(pattern)
+    Ok(())
 }
 
 /// Joins earlier defects, whose cores a pattern explains, to the defect of that pattern, which is to be the last.
@@ -224,19 +226,19 @@ fn absorb<A: Ask>(
     Ok(())
 }
 
-/// Takes a pattern, of the defect with this position, out of all scripts in which it occurs; answers which of them are quick
-/// then, and so explained by it.
+/// Takes the last of `patterns`, of the defect with this position, out of all scripts in which it occurs; answers which of them
+/// are quick then, and so explained by it. The variable in its place can make an earlier pattern occur, which is taken out too.
 fn take_out<A: Ask>(
-    pattern: &Pattern,
+    patterns: &[Pattern],
     defect: Option<usize>,
     queue: &mut VecDeque<Candidate>,
     ask: &A,
 ) -> Result<Vec<usize>, A::Error> {
-    let pattern = std::slice::from_ref(pattern);
     let without: Vec<(usize, Script)> = queue
         .iter()
         .enumerate()
-        .filter_map(|(at, each)| Some((at, neutralised(&each.script, pattern, Numbers::Same)?.0)))
+        .filter(|(_, each)| patterns.last().is_some_and(|last| last.occurs(&each.script)))
+        .filter_map(|(at, each)| Some((at, neutralised(&each.script, patterns, Numbers::Same)?.0)))
         .collect();
     let (places, scripts): (Vec<usize>, Vec<Script>) = without.into_iter().unzip();
     let left = ask.left(&scripts)?;

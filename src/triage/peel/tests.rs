@@ -115,10 +115,10 @@ fn a_defect_that_a_later_pattern_explains_is_that_one() {
     let mut queue: VecDeque<Candidate> = candidates(&["(assert (= 1 (str.to_int (str.++ a \"z\"))))"]).into();
     queue[0].without = vec![0];
     let target = Target::new();
-    add(first, &mut defects, &mut queue, &target, &mut |_| {}).expect("no solver");
+    add(first, &mut Vec::new(), &mut defects, &mut queue, &target, &mut |_| {}).expect("no solver");
     let core = script("(assert (= 0 (str.len (str.at a b))))");
     let second = Found { index: 2, core, pattern: Some(general) };
-    add(second, &mut defects, &mut queue, &target, &mut |_| {}).expect("no solver");
+    add(second, &mut Vec::new(), &mut defects, &mut queue, &target, &mut |_| {}).expect("no solver");
     assert_eq!(defects.len(), 1);
     assert_eq!((&defects[0].members[..], defects[0].twins[0].0), (&[2, 1][..], 1));
     assert_eq!(queue[0].without, [0], "the place of what the first is now");
@@ -140,4 +140,15 @@ fn a_script_that_there_is_no_time_for_is_not_counted_under_what_was_taken_out_of
     let harvest = peel(scripts, &[], Vec::new(), &Target::new(), &mut |_| {}).expect("no solver");
     assert_eq!(harvest.defects[0].members, [0]);
     assert_eq!(harvest.others, [(1, "no time".to_owned())]);
+}
+
+#[test]
+fn a_pattern_that_occurs_only_once_a_later_one_is_taken_out_is_taken_out_too() {
+    let symbolic = "(define-fun at ((s String) (n Int)) String (str.at s (! n :not-literal)))";
+    let known = read(&[symbolic, SLOW[2].0].concat(), "known").expect("patterns");
+    let scripts = candidates(&["(assert (= (str.at a (str.to_int \"1\")) (str.from_int b)))"]);
+    assert!(!known[0].occurs(&scripts[0].script));
+    let harvest = peel(scripts, &known, Vec::new(), &Target::new(), &mut |_| {}).expect("no solver");
+    let cores: Vec<&Script> = harvest.defects.iter().map(|defect| &defect.core).collect();
+    assert_eq!(cores, [&script(SLOW[1].1)]);
 }
