@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Runs `fuzz` for a long time with short limits, and watches its process from outside: memory, descriptors, threads, and
 # evaluations per minute. Exit code 1 unless, at the end, memory is at most a tenth higher than after the first quarter, there are
-# no more descriptors and threads than then, and the rate is at least 90 % of that at the start.
+# no more descriptors and threads than then, and the rate is at least 90 % of that at the start. The rate that counts is by
+# the CPU time of the run and its solvers, because other work on the machine changes the rate by the clock.
 #
 #   scripts/soak.sh [TIME [DIR [further options of `fuzz`]]]     default: 2h, and a new folder below runs/
 #   scripts/soak.sh --crowded [TIME [DIR [further options]]]     with four jobs per core: each script that was too slow then is
@@ -41,16 +42,18 @@ trap 'kill "$process" 2>/dev/null || true' EXIT
 # About 200 looks, at most one a second.
 pause=$((seconds / 200 > 0 ? seconds / 200 : 1))
 samples=$folder.samples.csv
-echo "seconds,rss_kb,descriptors,threads,evaluations" >"$samples"
+echo "seconds,rss_kb,descriptors,threads,evaluations,own_cpu_seconds,solver_cpu_seconds" >"$samples"
 begun=$SECONDS
 while kill -0 "$process" 2>/dev/null; do
     rss=$(awk '/^VmRSS/ { print $2 }' "/proc/$process/status" 2>/dev/null || true)
     threads=$(awk '/^Threads/ { print $2 }' "/proc/$process/status" 2>/dev/null || true)
-    descriptors=$(find "/proc/$process/fd" -mindepth 1 2>/dev/null | wc -l)
+    descriptors=$(find "/proc/$process/fd" -mindepth 1 2>/dev/null | wc -l || true)
+    cpu=$(awk -v ticks="$(getconf CLK_TCK)" '{ sub(/.*\) /, ""); print ($12 + $13) / ticks "," ($14 + $15) / ticks }' \
+        "/proc/$process/stat" 2>/dev/null || true)
     # The rows of a generation that is not finished are there, too.
-    rows=$(wc -l <"$folder/evaluations.csv" 2>/dev/null || echo 1)
-    if [ -n "$rss" ]; then
-        echo "$((SECONDS - begun)),$rss,$descriptors,$threads,$((rows - 1))" >>"$samples"
+    rows=$(wc -l 2>/dev/null <"$folder/evaluations.csv" || echo 1)
+    if [ -n "$rss" ] && [ -n "$cpu" ]; then
+        echo "$((SECONDS - begun)),$rss,$descriptors,$threads,$((rows - 1)),$cpu" >>"$samples"
     fi
     sleep "$pause"
 done
@@ -78,8 +81,9 @@ def median(part, key):
     return statistics.median(row[key] for row in part)
 
 
-def rate(part):
-    return 60 * (part[-1]["evaluations"] - part[0]["evaluations"]) / (part[-1]["seconds"] - part[0]["seconds"])
+def rate(part, *clocks):
+    seconds = sum(part[-1][clock] - part[0][clock] for clock in clocks)
+    return 60 * (part[-1]["evaluations"] - part[0]["evaluations"]) / seconds
 
 
 failed = False
@@ -95,9 +99,10 @@ print(f"{'':<24} {'2nd quarter':>12} {'4th quarter':>12}")
 for key, unit, room in [("rss_kb", "memory, KB", 1.1), ("descriptors", "descriptors", 1.0), ("threads", "threads", 1.0)]:
     first, last = median(parts[1], key), median(parts[3], key)
     judge(unit, first, last, last <= first * room)
-first, last = rate(parts[0]), rate(parts[3])
+first, last = (rate(parts[index], "own_cpu_seconds", "solver_cpu_seconds") for index in (0, 3))
 print(f"{'':<24} {'1st quarter':>12} {'4th quarter':>12}")
-judge("evaluations a minute", first, last, last >= 0.9 * first)
+judge("evaluations a CPU minute", first, last, last >= 0.9 * first)
+print(f"{'evaluations a minute':<24} {rate(parts[0], 'seconds'):>12.1f} {rate(parts[3], 'seconds'):>12.1f}")
 sys.exit(failed)
 PYTHON
 
