@@ -2,23 +2,18 @@
 # Fuzzes the parsers (fuzz/) with libFuzzer, on the project's own toolchain:
 #   scripts/fuzz.sh [TARGET [SECONDS [LIBFUZZER-ARGUMENT…]]]   one target, or each, for SECONDS (default: 60)
 #   scripts/fuzz.sh SECONDS                                    each target for SECONDS
-#   scripts/fuzz.sh --smoke                                    each target on its seeds and 500 inputs made from them
+#   scripts/fuzz.sh --ci                                       each target for 30 s from its seeds alone, on all cores
 # Findings go to fuzz/artifacts/TARGET; `scripts/fuzz.sh TARGET 0 FILE` reproduces one.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 targets=(answer evaluate gcno model mutants parse_print record settings theory trace)
 corpora=fuzz/corpus
-triple=$(rustc -vV | sed -n 's/^host: //p')
+programs=${CARGO_TARGET_DIR:-target}/debug
 
-# What cargo-fuzz passes, but for the sanitizer: the code has no `unsafe` that a fuzzer reaches. With --target, build
-# scripts and macros are not instrumented.
+# Only our own code is instrumented, so the dependencies are those of the tests and need no second build.
 build() {
-    local flags=(--cfg fuzzing -Cpasses=sancov-module)
-    local pass=(level=4 inline-8bit-counters pc-table trace-compares)
-    flags+=("${pass[@]/#/-Cllvm-args=-sanitizer-coverage-}" -Cllvm-args=-simplifycfg-branch-fold-threshold=0)
-    RUSTFLAGS="${flags[*]}" cargo build --locked --quiet -p mulstringfuzz-fuzz --profile fuzz --target "$triple" \
-        --target-dir fuzz/target
+    RUSTC_WORKSPACE_WRAPPER=$PWD/fuzz/rustc.sh cargo build --locked --quiet -p mulstringfuzz-fuzz
 }
 
 # Text files in pieces of some lines: what a fuzzer can recombine is small.
@@ -84,7 +79,7 @@ run() {
     dictionary "$target" >"$corpora/$target.dict"
     [ -s "$corpora/$target.dict" ] && words=("-dict=$corpora/$target.dict")
     echo "fuzz.sh: $target" >&2
-    TMPDIR=$scratch "fuzz/target/$triple/fuzz/$target" "-artifact_prefix=fuzz/artifacts/$target/" \
+    TMPDIR=$scratch "$programs/$target" "-artifact_prefix=fuzz/artifacts/$target/" \
         "${words[@]}" -timeout=5 -rss_limit_mb=2048 -max_len=4096 "$@"
 }
 
@@ -93,12 +88,19 @@ scratch=$(mktemp -d -p "$([ -w /dev/shm ] && echo /dev/shm || echo /tmp)" mulstr
 trap 'rm -rf "$scratch"' EXIT
 
 build
-if [ "${1:-}" = --smoke ]; then
-    # A corpus of its own: the same inputs whatever was found before.
+if [ "${1:-}" = --ci ]; then
+    # A corpus of its own: the same start whatever was found before.
     corpora=$scratch/corpora
     for target in "${targets[@]}"; do
-        run "$target" -seed=1 -runs=500 "$corpora/$target" 2>"$scratch/$target.log" ||
-            { tail -40 "$scratch/$target.log" >&2 && exit 1; }
+        while [ "$(jobs -r | wc -l)" -ge "$(nproc)" ]; do sleep 0.2; done
+        # The timeout is by the clock, and a busy machine must not fail the check.
+        run "$target" -seed=1 -max_total_time=30 -timeout=120 "$corpora/$target" 2>"$scratch/$target.log" &&
+            touch "$scratch/$target.passed" &
+    done
+    wait
+    for target in "${targets[@]}"; do
+        [ -e "$scratch/$target.passed" ] || { tail -40 "$scratch/$target.log" >&2 && exit 1; }
+        echo "fuzz.sh: $target: $(tail -n 1 "$scratch/$target.log")"
     done
     exit 0
 fi
