@@ -151,12 +151,13 @@ fn the_search_never_sees_a_path_a_clock_or_a_process() {
 }
 
 /// Where files may be written beside `record`, and what files they are.
-const WRITERS: [(&str, &str); 9] = [
+const WRITERS: [(&str, &str); 10] = [
     ("record/", "the formats of all results"),
     ("report/", "the page and its plots"),
     ("job/", "what a user named a file for, and folders that are copied as a whole"),
     ("experiment/", "the lock on an experiment's folder"),
     ("solver/process/scratch.rs", "what a solver is given, in a folder that goes with its run"),
+    ("solver/process/cgroup.rs", "orders to the kernel"),
     ("solver/provision", "the cache of solvers"),
     ("coverage/cache_file.rs", "the cache of maps of builds"),
     ("coverage/data_folder.rs", "counters in the compiler's own format, for its own tools"),

@@ -16,7 +16,7 @@ use std::time::{Duration, Instant};
 
 use mulstringfuzz::solver::answer::Answer;
 use mulstringfuzz::solver::process::{
-    Command, Exit, Interrupt, Limits, Run, Scratch, Signal, Stopped, find_program, run,
+    Command, Exit, Following, Interrupt, Limits, Run, Scratch, Signal, Stopped, find_program, run,
 };
 use shell_solver::solver_that;
 
@@ -80,6 +80,7 @@ impl Hostile {
         assert_eq!(self.alive(), BTreeSet::new(), "{said}");
         drop(scratch);
         assert!(!folder.exists(), "{said}");
+        assert_eq!(cgroups_of(std::process::id()), Vec::<PathBuf>::new(), "{said}");
         let now = Held::now();
         assert_eq!((now.descriptors, now.threads), (held.descriptors, held.threads), "{said}");
         assert_eq!(held.new_children(), BTreeSet::new(), "{said}");
@@ -113,6 +114,15 @@ impl Held {
     fn new_children(&self) -> BTreeSet<String> {
         Held::now().children.into_iter().filter(|child| !self.children.contains(child)).collect()
     }
+}
+
+/// The control groups that this process, which is in our own group, has made for its runs.
+fn cgroups_of(process: u32) -> Vec<PathBuf> {
+    let groups = fs::read_to_string("/proc/self/cgroup").unwrap_or_default();
+    let ours = groups.lines().find_map(|line| line.strip_prefix("0::")).unwrap_or_default();
+    let folders = ["", "/unified"].map(|mount| fs::read_dir(format!("/sys/fs/cgroup{mount}{ours}")));
+    let paths = folders.into_iter().flatten().flatten().flatten().map(|entry| entry.path());
+    paths.filter(|path| path.to_string_lossy().contains(&format!("/mulstringfuzz-{process}-"))).collect()
 }
 
 fn patient() -> Limits {
@@ -188,6 +198,33 @@ fn each_limit_holds_and_nothing_is_left() {
 }
 
 #[test]
+fn a_control_group_holds_what_sheds_its_brand_and_counts_what_nobody_waits_for() {
+    let _turn = turn();
+    if Following::here() != Following::Cgroup {
+        eprintln!("skipped: this user may make no control groups");
+        return;
+    }
+    let hostile = Hostile::compiled();
+    assert_eq!(Answer::of(&hostile.run("leaves-without-its-brand", &patient())), Answer::Sat);
+    let run = hostile.run("works-in-children-that-nobody-waits-for", &cpu(0.5));
+    assert_eq!(run.stopped, Some(Stopped::Cpu), "{run:?}");
+}
+
+#[test]
+fn all_of_this_holds_without_control_groups() {
+    const NO_CGROUPS: &str = "MULSTRINGFUZZ_NO_CGROUPS";
+    if std::env::var_os(NO_CGROUPS).is_some() {
+        return assert_ne!(Following::here(), Following::Cgroup);
+    }
+    let _turn = turn();
+    if Following::here() == Following::Cgroup {
+        let mut again = std::process::Command::new(std::env::current_exe().expect("our own path"));
+        let ended = again.env(NO_CGROUPS, "1").output().expect("we start");
+        assert!(ended.status.success(), "{}", String::from_utf8_lossy(&ended.stdout));
+    }
+}
+
+#[test]
 fn death_by_each_signal_is_the_right_verdict() {
     let _turn = turn();
     let hostile = Hostile::compiled();
@@ -202,6 +239,16 @@ fn death_by_each_signal_is_the_right_verdict() {
             _ => Answer::Crash(format!("signal {signal}")),
         };
         assert_eq!(Answer::of(&run), answer, "{signal}: {run:?}");
+    }
+}
+
+#[test]
+fn answers_that_differ_each_time_are_each_read_as_they_are() {
+    let _turn = turn();
+    let hostile = Hostile::compiled();
+    for answer in [Answer::Sat, Answer::Unsat, Answer::Sat] {
+        let command = hostile.command("answers-otherwise").arg(hostile.folder.path().join("asked"));
+        assert_eq!(Answer::of(&hostile.run_command(command, &patient())), answer);
     }
 }
 
@@ -313,6 +360,7 @@ fn what_a_killed_process_of_ours_left_is_ended_by_the_next_one() {
         assert!(started.elapsed().as_secs_f64() < PATIENCE, "{:?} live on", hostile.alive());
         std::thread::sleep(Duration::from_millis(10));
     }
+    assert_eq!(cgroups_of(victim.id()), Vec::<PathBuf>::new());
 }
 
 /// Reads from the terminal that this process has.

@@ -273,6 +273,33 @@ fn inherited_descriptors_may_swap_numbers() {
 }
 
 #[test]
+fn a_solver_is_the_first_that_the_kernel_kills_for_lack_of_memory() {
+    let ours = || std::fs::read_to_string("/proc/self/oom_score_adj").expect("our score");
+    let before = ours();
+    let score = |limits| run_within(shell("cat /proc/self/oom_score_adj"), &limits).stdout_text();
+    assert_eq!(score(patient()), "1000\n");
+    assert_eq!((score(Limits::wall(PATIENCE)), ours()), (before.clone(), before), "a tool is not, nor are we");
+}
+
+#[test]
+fn waiting_for_a_core_behind_a_wrapper_is_no_elapsed_time() {
+    let core = "$(sed -n 's/^Cpus_allowed_list:.\\([0-9]*\\).*/\\1/p' /proc/self/status)";
+    let busy = format!("taskset -c {core} sh -c 'while :; do :; done'");
+    let others = Interrupt::new();
+    let ended = std::thread::scope(|scope| {
+        for _ in 0..7 {
+            scope.spawn(|| run(shell(&busy), &patient(), &others));
+        }
+        // With an eighth of a core, this CPU time takes twice the elapsed time that is allowed.
+        let limits = Limits { cpu_seconds: 0.5, wall_seconds: 2.0, ..patient() };
+        let ended = run(shell(&format!("{busy}; exit $?")), &limits, &Interrupt::new());
+        others.set();
+        ended.expect("it starts")
+    });
+    assert_eq!(ended.stopped, Some(Stopped::Cpu), "{ended:?}");
+}
+
+#[test]
 fn the_child_starts_with_default_signals_and_no_core_dumps() {
     let run = run_within(shell("ulimit -c; grep -E 'SigBlk|SigIgn' /proc/self/status"), &patient());
     let output = run.stdout_text();

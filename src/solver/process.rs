@@ -8,11 +8,13 @@
 mod brand;
 mod capture;
 mod cgroup;
+mod clone;
 mod command;
 mod folder;
 mod group;
 mod inherited;
 mod interrupt;
+mod oom;
 mod scratch;
 mod spawn;
 mod status;
@@ -27,10 +29,11 @@ use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
 pub use nix::sys::signal::Signal;
 
 use brand::Brand;
-pub use brand::Following;
 use capture::Capture;
+use cgroup::Cgroup;
 pub use command::{Command, Limits, Observer};
 use folder::Folder;
+pub use group::Following;
 use group::Group;
 pub use inherited::inherited_limits_below;
 pub use interrupt::Interrupt;
@@ -186,11 +189,12 @@ pub fn run(command: Command, limits: &Limits, interrupt: &Interrupt) -> Result<R
     let Command { ref program, ref folder, graceful, .. } = command;
     let program = program.clone();
     let folder = folder.clone().filter(|_| limits.file_bytes < u64::MAX);
+    Group::prepare();
+    let (brand, cgroup) = (Brand::next(), Cgroup::next());
     let started = Instant::now();
-    let brand = Brand::next();
-    let spawn::Child { pid, pidfd, stdout, stderr, observer } = spawn::spawn(command, limits, brand)?;
+    let spawn::Child { pid, pidfd, stdout, stderr, observer } = spawn::spawn(command, limits, brand, cgroup.as_ref())?;
     let mut watch = Watch {
-        group: Group::new(pid, brand),
+        group: Group::new(pid, brand, cgroup),
         folder: folder.map(|folder| Folder::new(folder, limits.file_bytes)),
         pidfd,
         stdout: Capture::new(stdout, limits.output_bytes, observer),

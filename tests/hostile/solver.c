@@ -9,6 +9,7 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -93,6 +94,23 @@ int main(int count, char **arguments) {
             rest();
         }
         usleep(100000);
+        say("sat\n");
+    }
+    MODE("leaves-without-its-brand") {
+        setrlimit(RLIMIT_RTTIME, &(struct rlimit){0, 0});
+        if (left()) rest();
+        say("sat\n");
+    }
+    /* The kernel reaps these children, so their time is in nobody's account. */
+    MODE("works-in-children-that-nobody-waits-for") {
+        signal(SIGCHLD, SIG_IGN);
+        for (int i = 0; i < 500; i++) {
+            if (fork() == 0) {
+                while (clock() < CLOCKS_PER_SEC / 200) {}
+                _exit(0);
+            }
+            wait(NULL);
+        }
         say("sat\n");
     }
     MODE("leaves-busy") {

@@ -2,8 +2,8 @@
 //!
 //! A limit is inherited over `fork`, `setsid` and `exec`, whatever becomes of the environment, and a hard limit that was
 //! lowered is never raised again without privilege. `RLIMIT_RTTIME` is the limit of real-time schedules, which solvers
-//! have not: its hard limit is free to hold a number. Control groups would serve as well where a user may make them, but
-//! to move a process into one takes up to 30 ms, longer than most runs.
+//! have not: its hard limit is free to hold a number. A process can shed its brand by lowering that limit; a control group
+//! holds it even then, but not every user may make one.
 
 use std::fs;
 use std::mem::MaybeUninit;
@@ -14,9 +14,8 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use nix::sys::resource::{Resource, getrlimit};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
-use serde::{Deserialize, Serialize};
 
-use super::status::{Status, adopted};
+use super::status::Status;
 
 /// A brand has, from the low bits to the high ones, the number of the run, the process that runs it, and a level: a
 /// process that is itself in a run can only lower the limit that it inherited, so that its runs are a level below.
@@ -24,23 +23,6 @@ const NUMBER_BITS: u32 = 32;
 const OWNER_BITS: u32 = 22;
 /// The level of runs of a process that inherited no limit. What lies above is no brand, nor is what has level 0.
 const FIRST_LEVEL: u64 = 255;
-
-/// How the processes of a run are found that have left their parents, their group and their session.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Following {
-    /// By a number that they inherit, once they are our children: all are counted and killed.
-    Brand,
-    /// By having been seen as descendants while their parents lived: some are missed.
-    Sight,
-}
-
-impl Following {
-    /// What this system allows.
-    pub fn here() -> Self {
-        if Brand::next().is_some() && adopted().is_some() { Following::Brand } else { Following::Sight }
-    }
-}
 
 /// A number that only the processes of one run bear.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

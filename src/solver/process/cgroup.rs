@@ -1,62 +1,161 @@
-//! How often the kernel has killed for lack of memory in our control group.
+//! The control group of a run (cgroups v2), where the kernel lets us make one: the kernel counts and kills its processes.
+//!
+//! It lies below our own group, whose limits go on to hold for it. It has no controllers, because a group with processes
+//! cannot hand any down (the root can, and is not used then): memory and processes are limited as they are without it.
 
-use std::fs;
+use std::fs::{self, File};
+use std::os::fd::{AsFd, BorrowedFd};
+use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::{Duration, Instant};
 
-/// The kills so far by the kernel's out-of-memory killer in our control group and those below it; `None` if the kernel
-/// does not say, which is usual for a process that is in no group of its own.
-pub(super) fn oom_kills() -> Option<u64> {
-    // Asked around every run of a solver; which file it is does not change.
-    static FILE: OnceLock<Option<String>> = OnceLock::new();
-    let counted = |file: &String| oom_kills_in(&fs::read_to_string(file).ok()?);
-    let file = FILE.get_or_init(|| {
-        let groups = fs::read_to_string("/proc/self/cgroup").ok()?;
-        counter_files(&groups).into_iter().find(|file| counted(file).is_some())
-    });
-    file.as_ref().and_then(counted)
+use super::clone::can_start_in_a_cgroup;
+use super::status::Status;
+
+/// If this variable is set, we make no control groups.
+const NO_CGROUPS: &str = "MULSTRINGFUZZ_NO_CGROUPS";
+/// How the names of our groups begin. The number of the owning process and that of its run follow.
+const PREFIX: &str = "mulstringfuzz-";
+/// Where systems mount version 2: alone, or beside version 1.
+const MOUNTS: [&str; 2] = ["/sys/fs/cgroup", "/sys/fs/cgroup/unified"];
+/// How long we wait for killed processes to leave a group. After that, removing it is left to a later process of ours.
+const PATIENCE: Duration = Duration::from_secs(1);
+
+/// A control group for one run. Dropping it kills its processes and removes it.
+pub(super) struct Cgroup {
+    folder: PathBuf,
+    /// Its path as `/proc/PID/cgroup` has it.
+    name: PathBuf,
+    /// The open folder, locked while the run lasts.
+    handle: File,
 }
 
-/// The files that may have the counter, by `/proc/self/cgroup`: of version 2 of control groups, and of version 1. In a
-/// container the path is often that outside of it, and the group is the root inside.
-fn counter_files(groups: &str) -> Vec<String> {
-    let mut files = Vec::new();
-    for line in groups.lines() {
-        let mut fields = line.splitn(3, ':').skip(1);
-        let (Some(controllers), Some(path)) = (fields.next(), fields.next()) else { continue };
-        let path = path.trim_end_matches('/');
-        let (folder, file) = match controllers {
-            "" => ("/sys/fs/cgroup", "memory.events"),
-            _ if controllers.split(',').any(|each| each == "memory") => ("/sys/fs/cgroup/memory", "memory.oom_control"),
-            _ => continue,
-        };
-        files.extend([format!("{folder}{path}/{file}"), format!("{folder}/{file}")]);
+impl Cgroup {
+    /// A new, empty group; `None` where we may make none.
+    pub(super) fn next() -> Option<Cgroup> {
+        static PARENT: OnceLock<Option<Parent>> = OnceLock::new();
+        PARENT.get_or_init(Parent::usable).as_ref()?.child()
     }
-    files
+
+    /// The descriptor with which a process is started in the group.
+    pub(super) fn descriptor(&self) -> BorrowedFd<'_> {
+        self.handle.as_fd()
+    }
+
+    /// Whether this process, living or dead, is in the group or in one below it.
+    pub(super) fn contains(&self, pid: i32) -> bool {
+        name_of(&pid.to_string()).is_some_and(|name| name.starts_with(&self.name))
+    }
+
+    /// The CPU time of all processes that ever were in the group, also of those that nobody waited for.
+    pub(super) fn cpu_time(&self) -> Duration {
+        let text = fs::read_to_string(self.folder.join("cpu.stat")).unwrap_or_default();
+        let microseconds = text.lines().find_map(|line| line.strip_prefix("usage_usec ")?.parse().ok());
+        Duration::from_micros(microseconds.unwrap_or(0))
+    }
+
+    /// Kills all its processes at once, so that none can fork in between.
+    pub(super) fn kill(&self) {
+        kill(&self.folder);
+    }
 }
 
-/// The counter in the text of such a file.
-fn oom_kills_in(text: &str) -> Option<u64> {
-    text.lines().find_map(|line| line.strip_prefix("oom_kill ")?.trim().parse().ok())
+impl Drop for Cgroup {
+    fn drop(&mut self) {
+        if fs::remove_dir(&self.folder).is_err() {
+            end(&self.folder);
+        }
+    }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
+/// The group that we are in ourselves.
+struct Parent {
+    folder: PathBuf,
+    name: PathBuf,
+}
 
-    #[test]
-    fn the_counter_of_either_version_is_found() {
-        let groups = "4:cpu,cpuacct:/a\n3:memory:/jobs/7\n0::/user.slice/run:1.scope\n";
-        assert_eq!(
-            counter_files(groups),
-            [
-                "/sys/fs/cgroup/memory/jobs/7/memory.oom_control",
-                "/sys/fs/cgroup/memory/memory.oom_control",
-                "/sys/fs/cgroup/user.slice/run:1.scope/memory.events",
-                "/sys/fs/cgroup/memory.events",
-            ]
-        );
-        assert_eq!(counter_files("0::/\n")[0], "/sys/fs/cgroup/memory.events");
-        assert_eq!(oom_kills_in("low 0\noom 3\noom_kill 2\noom_group_kill 0\n"), Some(2));
-        assert_eq!(oom_kills_in("oom_kill_disable 0\nunder_oom 0\n"), None);
+impl Parent {
+    /// Our group, if we can start processes in groups below it and kill these (Linux 5.14). Ends what dead runs left there.
+    fn usable() -> Option<Parent> {
+        if std::env::var_os(NO_CGROUPS).is_some() || !can_start_in_a_cgroup() {
+            return None;
+        }
+        let name = name_of("self")?;
+        let below = name.strip_prefix("/").ok()?;
+        let mount = MOUNTS.iter().map(Path::new).find(|mount| mount.join("cgroup.controllers").exists())?;
+        let parent = Parent { folder: mount.join(below), name };
+        let says = |file| fs::read_to_string(parent.folder.join(file)).unwrap_or_default();
+        // A container may see its host's groups under its own names, and solvers must not leave its limits.
+        let is_ours = says("cgroup.procs").lines().any(|pid| pid.parse() == Ok(std::process::id()));
+        // Groups of threads take no processes. The root has no type.
+        let is_plain =
+            matches!(says("cgroup.type").trim(), "" | "domain") && says("cgroup.subtree_control").trim().is_empty();
+        if !is_ours || !is_plain {
+            return None;
+        }
+        // The kernel asks for this right when a process is started in another group.
+        File::options().write(true).open(parent.folder.join("cgroup.procs")).ok()?;
+        parent.end_abandoned();
+        parent.child()?.folder.join("cgroup.kill").exists().then_some(parent)
+    }
+
+    fn child(&self) -> Option<Cgroup> {
+        static NEXT: AtomicU64 = AtomicU64::new(0);
+        let own = format!("{PREFIX}{}-{}", std::process::id(), NEXT.fetch_add(1, Ordering::Relaxed));
+        let folder = self.folder.join(&own);
+        fs::create_dir(&folder).ok()?;
+        let Some(handle) = locked(&folder) else {
+            fs::remove_dir(&folder).ok();
+            return None;
+        };
+        Some(Cgroup { folder, name: self.name.join(own), handle })
+    }
+
+    /// Ends the groups of processes of ours that were killed before they could do so.
+    fn end_abandoned(&self) {
+        let owner = |folder: &Path| folder.file_name()?.to_str()?.strip_prefix(PREFIX)?.split('-').next()?.parse().ok();
+        let is_dead = |pid| Status::of(pid).is_none_or(|status| status.is_dead);
+        for folder in subgroups(&self.folder) {
+            // The lock as well as the number: in another container, the number means another process.
+            if owner(&folder).is_some_and(is_dead)
+                && let Some(_held) = locked(&folder)
+            {
+                end(&folder);
+            }
+        }
+    }
+}
+
+/// The group of a process (a number, or `self`) in version 2.
+fn name_of(process: &str) -> Option<PathBuf> {
+    let groups = fs::read_to_string(format!("/proc/{process}/cgroup")).ok()?;
+    groups.lines().find_map(|line| line.strip_prefix("0::")).map(PathBuf::from)
+}
+
+fn locked(folder: &Path) -> Option<File> {
+    File::open(folder).ok().filter(|handle| handle.try_lock().is_ok())
+}
+
+fn subgroups(folder: &Path) -> impl Iterator<Item = PathBuf> {
+    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    entries.filter(|entry| entry.file_type().is_ok_and(|kind| kind.is_dir())).map(|entry| entry.path())
+}
+
+fn kill(folder: &Path) {
+    fs::write(folder.join("cgroup.kill"), "1").ok();
+}
+
+/// Kills the processes of a group, and removes it with the groups below it: a task of an experiment has runs of its own.
+fn end(folder: &Path) {
+    kill(folder);
+    let begun = Instant::now();
+    loop {
+        subgroups(folder).for_each(|below| end(&below));
+        let is_busy = fs::remove_dir(folder).is_err_and(|error| error.raw_os_error() == Some(libc::EBUSY));
+        if !is_busy || begun.elapsed() > PATIENCE {
+            return;
+        }
+        std::thread::sleep(Duration::from_millis(1));
     }
 }

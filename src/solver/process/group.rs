@@ -1,7 +1,8 @@
 //! The processes of one run: what they use, and their end.
 //!
 //! They are the child, which leads a process group, and its descendants. A descendant whose parent ends becomes our
-//! child (we are a *subreaper*), and is known by the run's [`Brand`], so that it can be counted, killed and reaped even then.
+//! child (we are a *subreaper*), and is known by the run's [`Cgroup`] or its [`Brand`], so that it can be counted, killed
+//! and reaped even then.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -13,20 +14,48 @@ use nix::errno::Errno;
 use nix::sys::prctl;
 use nix::sys::signal::{Signal, kill, killpg};
 use nix::unistd::Pid;
+use serde::{Deserialize, Serialize};
 
 use super::brand::{Brand, end_abandoned};
-use super::cgroup::oom_kills;
+use super::cgroup::Cgroup;
 use super::inherited::memory_bytes;
+use super::oom::oom_kills;
 use super::status::{Status, adopted, children, cpu_clock, of_ourselves};
 use super::{Exit, Limits, MEMORY_OUT_SHARE, Stopped};
 
 /// How long processes are hunted for that multiply as fast as they are killed.
 const HUNT: Duration = Duration::from_secs(5);
 
+/// How the processes of a run are found that have left their parents, their group and their session.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Following {
+    /// By a control group (version 2) for each run: the kernel counts and kills all of them.
+    Cgroup,
+    /// By a number that they inherit, once they are our children: all that keep it are killed.
+    Brand,
+    /// By having been seen as descendants while their parents lived: some are missed.
+    Sight,
+}
+
+impl Following {
+    /// What this system allows.
+    pub fn here() -> Self {
+        if Cgroup::next().is_some() {
+            Following::Cgroup
+        } else if Brand::next().is_some() && adopted().is_some() {
+            Following::Brand
+        } else {
+            Following::Sight
+        }
+    }
+}
+
 /// The processes of one run.
 pub(super) struct Group {
     leader: Pid,
     brand: Option<Brand>,
+    cgroup: Option<Cgroup>,
     /// What those used that were reaped while the leader ran.
     reaped: Reaped,
     /// Descendants seen alive, in the group or not, with their start times: a number alone may be another's by now.
@@ -38,6 +67,8 @@ pub(super) struct Group {
     /// Kills for lack of memory before the first look; `None` until then, or if the kernel does not say.
     oom_kills: Option<u64>,
     was_looked_at: bool,
+    /// The longest that one process was seen to have waited for a core.
+    longest_wait: Duration,
 }
 
 /// What the processes use at one moment.
@@ -84,29 +115,38 @@ impl Usage {
 }
 
 impl Group {
-    /// The group led by `leader`, whose processes bear `brand`.
-    pub(super) fn new(leader: Pid, brand: Option<Brand>) -> Self {
+    /// Makes us the parent of orphans, and ends what dead processes of ours have left. Call it before a leader starts.
+    pub(super) fn prepare() {
         static FIRST: Once = Once::new();
         FIRST.call_once(|| {
             // Without it (it needs no privilege) orphans escape to init: killed with the group, but not counted.
             prctl::set_child_subreaper(true).ok();
             end_abandoned();
         });
+    }
+
+    /// The group led by `leader`, whose processes bear `brand` and are in `cgroup`.
+    pub(super) fn new(leader: Pid, brand: Option<Brand>, cgroup: Option<Cgroup>) -> Self {
         Group {
             leader,
             brand,
+            cgroup,
             reaped: Reaped::default(),
             descendants: BTreeMap::new(),
             peak_address_space: 0,
             peak_resident: 0,
             oom_kills: None,
             was_looked_at: false,
+            longest_wait: Duration::ZERO,
         }
     }
 
     /// Sends `signal` to the whole group. A group that is gone is no error.
     pub(super) fn signal(&self, signal: Signal) {
         killpg(self.leader, signal).ok();
+        if let (Signal::SIGKILL, Some(cgroup)) = (signal, &self.cgroup) {
+            cgroup.kill();
+        }
     }
 
     /// What the processes use now.
@@ -145,17 +185,23 @@ impl Group {
             self.peak_address_space = self.peak_address_space.max(status.address_space);
             pending.extend(children(pid));
         }
-        used.cpu_seconds += self.reaped.cpu.as_secs_f64();
+        used.cpu_seconds = self.cpu_seconds(used.cpu_seconds + self.reaped.cpu.as_secs_f64());
         self.peak_resident = self.peak_resident.max(used.resident_bytes);
         used
     }
 
+    /// The CPU seconds of the run, given the sum of its processes' clocks. That sum lacks children that nobody waited for, and
+    /// the control group's count lags by up to a clock tick.
+    fn cpu_seconds(&self, summed: f64) -> f64 {
+        self.cgroup.as_ref().map_or(summed, |cgroup| summed.max(cgroup.cpu_time().as_secs_f64()))
+    }
+
     /// Those whose parents are gone, so that they are our children, and what runs of dead processes have left to us.
     fn orphans(&self) -> Vec<i32> {
-        let Some(ours) = self.brand else { return Vec::new() };
-        let is_of_run = |brand: Brand| brand == ours || brand.is_abandoned();
+        let is_branded = |pid| Brand::of(pid).is_some_and(|brand| Some(brand) == self.brand || brand.is_abandoned());
+        let is_held = |pid| self.cgroup.as_ref().is_some_and(|cgroup| cgroup.contains(pid));
         let adopted = adopted().unwrap_or_default().into_iter();
-        adopted.filter(|&pid| pid != self.leader.as_raw() && Brand::of(pid).is_some_and(is_of_run)).collect()
+        adopted.filter(|&pid| pid != self.leader.as_raw() && (is_branded(pid) || is_held(pid))).collect()
     }
 
     /// Waits for the end of a child of ours, and counts what it used.
@@ -199,11 +245,16 @@ impl Group {
         if exceeds_own_peak(reaped) { reaped } else { self.peak_resident }
     }
 
-    /// Seconds that the leader was ready to run while other processes had the cores; 0 if the kernel does not say.
-    pub(super) fn seconds_waiting_for_a_core(&self) -> f64 {
-        let text = std::fs::read_to_string(format!("/proc/{}/schedstat", self.leader)).unwrap_or_default();
-        let nanoseconds = text.split_ascii_whitespace().nth(1).and_then(|field| field.parse::<u64>().ok());
-        Duration::from_nanos(nanoseconds.unwrap_or(0)).as_secs_f64()
+    /// The most seconds that one process was ready to run while others had the cores; 0 if the kernel does not say. Behind a
+    /// wrapper, that process is not the leader.
+    pub(super) fn seconds_waiting_for_a_core(&mut self) -> f64 {
+        let waited = |pid: i32| {
+            let text = std::fs::read_to_string(format!("/proc/{pid}/schedstat")).ok()?;
+            Some(Duration::from_nanos(text.split_ascii_whitespace().nth(1)?.parse().ok()?))
+        };
+        let all = self.descendants.keys().copied().chain([self.leader.as_raw()]);
+        self.longest_wait = all.filter_map(waited).fold(self.longest_wait, Duration::max);
+        self.longest_wait.as_secs_f64()
     }
 
     /// Kills every process of the run, waits for their end, and sums up what they used.
@@ -223,11 +274,11 @@ impl Group {
         total = total.plus(&self.reaped);
         Ok(Usage {
             exit,
-            cpu_seconds: total.cpu.as_secs_f64(),
+            cpu_seconds: self.cpu_seconds(total.cpu.as_secs_f64()),
             peak_memory_bytes: self.peak_memory(total.peak_memory_bytes),
             preemptions: total.preemptions,
             peak_address_space: self.peak_address_space,
-            kernel_killed: exit == Exit::Signal(libc::SIGKILL)
+            kernel_killed: matches!(exit, Exit::Signal(libc::SIGKILL) | KILLED_IN_SHELL)
                 && self.oom_kills.is_some()
                 && oom_kills() > self.oom_kills,
         })

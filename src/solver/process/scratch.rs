@@ -5,7 +5,7 @@
 
 use std::fs::{self, File, Permissions};
 use std::io;
-use std::os::unix::fs::PermissionsExt as _;
+use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _, PermissionsExt as _};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, Once, OnceLock, PoisonError, Weak};
@@ -175,7 +175,10 @@ impl Root {
         let path = loop {
             let number = NEXT.fetch_add(1, Ordering::Relaxed);
             let path = parent.join(format!("{PREFIX}{}-{number}", std::process::id()));
-            if !path.exists() || is_abandoned(&path, Duration::ZERO) {
+            // One that a dead process with our number left is removed, unless it is another user's.
+            if path.symlink_metadata().is_err()
+                || (is_abandoned(&path, Duration::ZERO) && fs::remove_dir_all(&path).is_ok())
+            {
                 break path;
             }
         };
@@ -185,11 +188,7 @@ impl Root {
     }
 
     fn at(place: Place, path: &Path) -> io::Result<Root> {
-        // Left by a dead process that had our number.
-        if path.exists() {
-            fs::remove_dir_all(path)?;
-        }
-        fs::create_dir(path)?;
+        fs::DirBuilder::new().mode(0o700).create(path)?;
         let lock = File::create(path.join(LOCK))?;
         lock.lock()?;
         Ok(Root { place, path: path.to_owned(), _lock: lock })
@@ -217,13 +216,26 @@ fn sweep(parent: &Path, age: Duration) {
 fn is_abandoned(root: &Path, age: Duration) -> bool {
     let old = root.metadata().and_then(|data| data.modified()).is_ok_and(|time| time.elapsed().is_ok_and(|e| e >= age));
     // The lock, not the process id, says who lives: in another container the same number is another process.
-    old && File::open(root.join(LOCK))
+    // Without blocking: another user may have put a named pipe there.
+    old && File::options()
+        .read(true)
+        .custom_flags(libc::O_NONBLOCK)
+        .open(root.join(LOCK))
         .map_or_else(|error| error.kind() == io::ErrorKind::NotFound, |lock| lock.try_lock().is_ok())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_root_is_private_and_a_pipe_in_place_of_a_lock_blocks_nobody() {
+        let parent = tempfile::tempdir().expect("a folder");
+        let root = Root::at(Place::Disk, &parent.path().join("root")).expect("a root");
+        assert_eq!(root.path.metadata().expect("it is there").permissions().mode() & 0o777, 0o700);
+        nix::unistd::mkfifo(&parent.path().join(LOCK), nix::sys::stat::Mode::S_IRWXU).expect("a pipe");
+        assert!(is_abandoned(parent.path(), Duration::ZERO));
+    }
 
     #[test]
     fn a_scratch_folder_is_removed_with_its_contents_when_dropped() {

@@ -7,7 +7,7 @@
 
 use std::ffi::{CString, OsStr, OsString, c_char, c_int, c_void};
 use std::io;
-use std::os::fd::{AsRawFd, FromRawFd, OwnedFd, RawFd};
+use std::os::fd::{AsRawFd, OwnedFd, RawFd};
 use std::os::unix::ffi::OsStrExt;
 use std::path::Path;
 use std::ptr;
@@ -15,14 +15,13 @@ use std::sync::atomic::{AtomicI32, Ordering};
 use std::time::Duration;
 
 use nix::fcntl::{FcntlArg, OFlag, fcntl};
-use nix::sys::signal::{SigSet, SigmaskHow, pthread_sigmask};
 use nix::unistd::{Pid, pipe2};
 
 use super::brand::Brand;
+use super::cgroup::Cgroup;
+use super::clone::clone;
 use super::{Command, Limits, Observer, ProcessError};
 
-/// Bytes of the child's stack until `exec`: it makes a few dozen system calls and holds small arrays only.
-const STACK_BYTES: usize = 64 << 10;
 /// Seconds beyond the limit at which the kernel stops a process by itself: a backstop, since `RLIMIT_CPU` counts whole
 /// seconds and fires early.
 const CPU_BACKSTOP_SECONDS: f64 = 2.0;
@@ -89,11 +88,16 @@ fn patiently<T>(mut start: impl FnMut() -> io::Result<T>) -> io::Result<T> {
     start()
 }
 
-/// Starts `command` in a new process group, and has it bear `brand`.
+/// Starts `command` in a new process group and in `cgroup`, and has it bear `brand`.
 ///
 /// # Errors
 /// When it cannot be started; `exec` failures are reported here, not by the child.
-pub(super) fn spawn(command: Command, limits: &Limits, brand: Option<Brand>) -> Result<Child, ProcessError> {
+pub(super) fn spawn(
+    command: Command,
+    limits: &Limits,
+    brand: Option<Brand>,
+    cgroup: Option<&Cgroup>,
+) -> Result<Child, ProcessError> {
     let program = command.program.clone();
     let invalid = |reason: String| ProcessError::Invalid { program: program.clone(), reason };
     let failed = |source: io::Error| ProcessError::Start { program: program.clone(), source };
@@ -107,7 +111,7 @@ pub(super) fn spawn(command: Command, limits: &Limits, brand: Option<Brand>) -> 
     descriptors.extend(command.inherited.iter().map(|(number, descriptor)| (descriptor.as_raw_fd(), *number)));
     let rlimits = rlimits(limits, brand);
     for attempt in 1.. {
-        match start(&texts, descriptors.clone(), rlimits) {
+        match start(&texts, descriptors.clone(), rlimits, cgroup) {
             Ok((pid, pidfd)) => return Ok(Child { pid, pidfd, stdout, stderr, observer: command.observer }),
             // The executable has just been written, and a child that another thread is starting still holds it open.
             Err(error) if error.raw_os_error() == Some(libc::ETXTBSY) && attempt < BUSY_ATTEMPTS => {
@@ -130,7 +134,13 @@ fn streams() -> io::Result<(std::fs::File, [(OwnedFd, OwnedFd); 2])> {
 }
 
 /// Starts the program once. `descriptors` are pairs of ours and the number in the child.
-fn start(texts: &Texts, mut descriptors: Vec<(RawFd, RawFd)>, rlimits: Rlimits) -> io::Result<(Pid, OwnedFd)> {
+#[expect(unsafe_code, reason = "the child runs in our memory")]
+fn start(
+    texts: &Texts,
+    mut descriptors: Vec<(RawFd, RawFd)>,
+    rlimits: Rlimits,
+    cgroup: Option<&Cgroup>,
+) -> io::Result<(Pid, OwnedFd)> {
     let plan = Plan {
         program: texts.program.as_ptr(),
         arguments: texts.argument_pointers.as_ptr(),
@@ -143,7 +153,10 @@ fn start(texts: &Texts, mut descriptors: Vec<(RawFd, RawFd)>, rlimits: Rlimits) 
         parent: libc::pid_t::try_from(std::process::id()).unwrap_or(0),
         failure: AtomicI32::new(0),
     };
-    let (pid, pidfd) = patiently(|| clone_into(&plan))?;
+    let argument = ptr::from_ref(&plan).cast_mut().cast();
+    // SAFETY: `child` takes a `Plan`, which outlives the call with all that it points to. It makes only system calls, and ends
+    // in `exec` or `_exit`.
+    let (pid, pidfd) = patiently(|| unsafe { clone(child, argument, cgroup.map(Cgroup::descriptor)) })?;
     match plan.failure.load(Ordering::Acquire) {
         0 => Ok((pid, pidfd)),
         errno => {
@@ -229,40 +242,10 @@ fn rlimits(limits: &Limits, brand: Option<Brand>) -> Rlimits {
     ]
 }
 
-/// Makes the child. When this returns, the child has either begun the new program or failed and exited.
-#[expect(
-    unsafe_code,
-    reason = "clone has no safe interface; nothing else starts a process without copying our memory map"
-)]
-fn clone_into(plan: &Plan) -> io::Result<(Pid, OwnedFd)> {
-    let mut stack = vec![0u8; STACK_BYTES];
-    let mut pidfd: c_int = -1;
-    let flags = libc::CLONE_VM | libc::CLONE_VFORK | libc::CLONE_PIDFD | libc::SIGCHLD;
-    // No signal handler of ours may run in the child while it shares our memory.
-    let mut before = SigSet::empty();
-    pthread_sigmask(SigmaskHow::SIG_SETMASK, Some(&SigSet::all()), Some(&mut before))?;
-    // SAFETY: the stack is writable, lives until after the call and grows down from its 16-byte aligned end; `plan` and
-    // all that it points to live on too. CLONE_VFORK suspends this thread until the child has called exec or exited,
-    // so the child is the only one to use them meanwhile. `child` never returns or unwinds.
-    let pid = unsafe {
-        let end = stack.as_mut_ptr().add(STACK_BYTES);
-        let top = end.sub(end as usize % 16);
-        libc::clone(child, top.cast(), flags, ptr::from_ref(plan).cast_mut().cast(), &raw mut pidfd)
-    };
-    let error = io::Error::last_os_error();
-    pthread_sigmask(SigmaskHow::SIG_SETMASK, Some(&before), None)?;
-    if pid < 0 {
-        return Err(error);
-    }
-    // SAFETY: clone succeeded, so the kernel has stored a new descriptor, which nobody else owns.
-    let pidfd = unsafe { OwnedFd::from_raw_fd(pidfd) };
-    Ok((Pid::from_raw(pid), pidfd))
-}
-
 /// The child's side: prepares the process, then becomes the program. Exits with the error number stored on failure.
 #[expect(unsafe_code, reason = "runs between clone and exec, where only raw system calls are allowed")]
 extern "C" fn child(plan: *mut c_void) -> c_int {
-    // SAFETY: `clone_into` passes a pointer to a `Plan` that outlives the child's use of it.
+    // SAFETY: `start` passes a pointer to a `Plan` that outlives the child's use of it.
     let plan = unsafe { &*plan.cast::<Plan>() };
     // SAFETY: async-signal-safe calls only, on pointers that the plan keeps valid.
     unsafe {
@@ -307,6 +290,9 @@ unsafe fn prepare(plan: &Plan) {
         }
         for (resource, limit) in &plan.rlimits {
             lower(*resource, *limit);
+            if *resource == libc::RLIMIT_AS && limit.rlim_max != libc::RLIM_INFINITY {
+                volunteer_for_the_oom_killer();
+            }
         }
         if !plan.folder.is_null() {
             check(libc::chdir(plan.folder));
@@ -328,6 +314,20 @@ unsafe fn prepare(plan: &Plan) {
         let mut none = std::mem::zeroed::<libc::sigset_t>();
         libc::sigemptyset(&raw mut none);
         check(libc::sigprocmask(libc::SIG_SETMASK, &raw const none, ptr::null_mut()));
+    }
+}
+
+/// When the machine runs out of memory, the kernel is to kill a solver, not us or the user's other work.
+#[expect(unsafe_code, reason = "runs between clone and exec, where only raw system calls are allowed")]
+unsafe fn volunteer_for_the_oom_killer() {
+    const FIRST_TO_GO: &[u8] = b"1000";
+    // SAFETY: system calls on constants. For a child of vfork the kernel changes the child's score alone.
+    unsafe {
+        let score = libc::open(c"/proc/self/oom_score_adj".as_ptr(), libc::O_WRONLY | libc::O_CLOEXEC);
+        if score >= 0 {
+            libc::write(score, FIRST_TO_GO.as_ptr().cast(), FIRST_TO_GO.len());
+            libc::close(score);
+        }
     }
 }
 
