@@ -36,13 +36,20 @@ pub(super) fn check_hash(
 ) -> Result<(), ProvisionError> {
     let store = setup.cache.folder().join("hashes.json");
     let _lock = setup.cache.lock("hashes", setup)?;
-    let text = fs::read_to_string(&store).unwrap_or_default();
-    let mut seen: BTreeMap<String, String> = serde_json::from_str(&text).unwrap_or_default();
+    let damaged = |error| io::Error::other(format!("{error}; remove the file to trust unpinned downloads anew"));
+    let seen = match fs::read(&store) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(BTreeMap::<String, String>::new()),
+        read => read.and_then(|bytes| serde_json::from_slice(&bytes).map_err(damaged)),
+    };
+    let mut seen = seen.map_err(|source| ProvisionError::files(&store, source))?;
     if let Some(expected) = pinned.or(seen.get(file).map(String::as_str)).filter(|expected| *expected != actual) {
         let (expected, actual) = (expected.to_owned(), actual.to_owned());
         return Err(ProvisionError::WrongHash { file: file.to_owned(), expected, actual });
     }
     if seen.insert(file.to_owned(), actual.to_owned()).is_none() {
+        if pinned.is_none() {
+            (setup.progress)(super::Step::Stage(&format!("{file} is not pinned: it is trusted on first use")));
+        }
         record::write_whole(&store, &serde_json::to_string_pretty(&seen).unwrap_or_default())?;
     }
     Ok(())

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::archive::move_into_place;
+use super::archive::{check_hash, hash_file, move_into_place};
 use super::{Cache, ProvisionError, Setup, Step, record, tool};
 use crate::solver::process::{Command, find_program};
 use crate::solver::profile::{Profile, Version};
@@ -53,6 +53,7 @@ pub(super) fn download_and_unpack(setup: &Setup<'_>, packages: &[String], folder
     let command = Command::new(apt).args(["--quiet", "download"]).args(packages).in_folder(downloads.path());
     tool::succeed(command, &purpose, setup.interrupt)?;
     for file in record::files(downloads.path()) {
+        check_hash(setup, &file.file_name().unwrap_or_default().display().to_string(), None, &hash_file(&file)?)?;
         let command = Command::new(&dpkg).arg("-x").arg(&file).arg(folder.as_os_str());
         tool::succeed(command, &format!("unpack {}", file.display()), setup.interrupt)?;
     }

@@ -31,6 +31,7 @@ pub(super) fn probe(
     let scratch = Scratch::new()?;
     let mut command =
         Command::new(executable).args(&profile.probe).in_folder(scratch.path()).env("GCOV_PREFIX", scratch.path());
+    command.clear_environment = true;
     if !libraries.is_empty() {
         command = command.env("LD_LIBRARY_PATH", join(&libraries));
     }
@@ -102,7 +103,10 @@ pub(super) fn store(folder: &Path, profile: &Profile, installed: &Installed) -> 
 /// Writes a file beside its place and renames it.
 pub(super) fn write_whole(path: &Path, text: &str) -> Result<(), ProvisionError> {
     let new = path.with_extension("new");
-    fs::write(&new, text).and_then(|()| fs::rename(&new, path)).map_err(|source| ProvisionError::files(path, source))
+    fs::write(&new, text)
+        .and_then(|()| fs::File::open(&new)?.sync_all())
+        .and_then(|()| fs::rename(&new, path))
+        .map_err(|source| ProvisionError::files(path, source))
 }
 
 /// All files under `folder`, in a fixed order. Folders that cannot be read are passed over.

@@ -211,3 +211,26 @@ fn archives_write_nothing_outside_of_their_folder() {
     archive::unpack(&setup, &good, &home, archive::Kind::Source).expect("it is sound");
     assert!(home.join("package/file").is_file());
 }
+
+#[test]
+fn a_download_must_have_its_pinned_hash_or_the_one_that_it_had_first() {
+    let folder = tempfile::tempdir().expect("folder");
+    let (profiles, cache, interrupt) = (Profiles::built_in(), Cache::at(folder.path().join("cache")), Interrupt::new());
+    let (sender, said) = std::sync::mpsc::channel();
+    let mut setup = setup(&profiles, &cache, &interrupt);
+    setup.progress = Arc::new(move |step| {
+        if let Step::Stage(text) = step {
+            sender.send(text.to_owned()).expect("the test listens");
+        }
+    });
+    let check = |file, pinned, actual| archive::check_hash(&setup, file, pinned, actual);
+    assert!(matches!(check("pinned", Some("a"), "b"), Err(ProvisionError::WrongHash { .. })));
+    check("pinned", Some("a"), "a").expect("the pinned hash");
+    check("new", None, "a").expect("the first use");
+    check("new", None, "a").expect("the same again");
+    assert!(matches!(check("new", None, "b"), Err(ProvisionError::WrongHash { .. })));
+    let trusted: Vec<String> = said.try_iter().filter(|text| text.contains("trusted")).collect();
+    assert_eq!(trusted, ["new is not pinned: it is trusted on first use"]);
+    fs::write(cache.folder().join("hashes.json"), "{").expect("write");
+    assert!(matches!(check("new", None, "b"), Err(ProvisionError::Files { .. })));
+}
