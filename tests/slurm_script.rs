@@ -205,3 +205,14 @@ fn what_the_command_line_says_holds_for_a_folder_too() {
     assert_eq!(refused.status.code(), Some(2));
     assert!(text(&refused).contains("differs in the settings of arm default"), "{}", text(&refused));
 }
+
+#[test]
+fn a_line_break_in_an_option_never_reaches_the_script() {
+    let fake = Fake::new();
+    for option in ["--slurm-memory", "--slurm-partition"] {
+        let refused = fake.submit_with(&[option, "1G\ntouch broken"]);
+        assert_eq!(refused.status.code(), Some(2), "{}", text(&refused));
+        assert!(text(&refused).contains("cannot be passed to Slurm"), "{}", text(&refused));
+        assert!(!fake.experiment.folder().join("slurm/array.sh").exists());
+    }
+}

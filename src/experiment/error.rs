@@ -146,6 +146,9 @@ pub enum ExperimentError {
         /// The command.
         program: String,
     },
+    /// A text that would end its line in the head of a batch script, so that the shell would run the rest.
+    #[error("{0:?} cannot be passed to Slurm: remove its line breaks and other control characters")]
+    NotOneLine(String),
     /// A command of Slurm failed.
     #[error("Slurm's {program} failed: {reason}")]
     Slurm {

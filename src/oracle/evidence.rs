@@ -8,7 +8,7 @@ use super::machine::Machine;
 use super::model::Model;
 use super::performance::{Confirmed, Step};
 use super::verification::Verification;
-use crate::markdown::{cell, fenced};
+use crate::markdown::{cell, fenced, plain};
 
 /// A script as one of the solvers reads it.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -55,7 +55,7 @@ impl DefectReport<'_> {
     }
 
     fn write(&self, out: &mut String) -> std::fmt::Result {
-        writeln!(out, "# {}\n", self.title())?;
+        writeln!(out, "# {}\n", plain(&self.title()))?;
         self.write_instances(out)?;
         self.write_commands(out)?;
         self.write_runs(out)?;

@@ -7,6 +7,7 @@ mod tracker;
 use std::fmt::Write;
 
 use super::report::Defect;
+use crate::markdown::{code, fenced, plain};
 use crate::matrix::{Cell, Matrix, Verdict};
 use crate::oracle::candidate::Failing;
 use crate::oracle::machine::Machine;
@@ -37,7 +38,7 @@ pub struct Issue<'a> {
 impl Issue<'_> {
     fn title(&self) -> String {
         let logic = self.logic.map(|logic| format!("{logic} ")).unwrap_or_default();
-        format!("{}; a {logic}script of {} bytes", self.defect.title, self.defect.instance.len())
+        plain(&format!("{}; a {logic}script of {} bytes", self.defect.title, self.defect.instance.len()))
     }
 
     /// What happens, and how sure it is.
@@ -65,7 +66,7 @@ impl Issue<'_> {
             Verification::Agreed { by } => format!(", and so does {by}"),
         };
         let _ = write!(text, " {reference} answers `{}`{why}.", answer.name());
-        text
+        plain(&text)
     }
 
     fn input(&self) -> String {
@@ -73,7 +74,7 @@ impl Issue<'_> {
         if instance.len() > MOST_INLINE {
             return format!("Attached: `reduced.smt2` ({} bytes).", self.defect.instance.len());
         }
-        format!("```smt2\n{instance}\n```")
+        fenced("smt2", instance).trim_end().to_owned()
     }
 
     fn measurements(&self) -> String {
@@ -87,7 +88,7 @@ impl Issue<'_> {
         };
         let times = seconds.join(", ");
         format!(
-            "- Time: {times} of CPU time until it ended or was stopped\n- Memory: {memory}\n- Command: `{}`",
+            "- Time: {times} of CPU time until it ended or was stopped\n- Memory: {memory}\n- Command: {}",
             self.command()
         )
     }
@@ -95,6 +96,7 @@ impl Issue<'_> {
     fn expected(&self) -> String {
         let Confirmed { reference, answer, runs, .. } = self.confirmed;
         let took = runs.iter().filter(|row| matches!(row.step, Step::Reference(_))).map(|row| row.timed.cpu_seconds);
+        let reference = plain(reference);
         format!("`{}`, for which {reference} takes {:.3} s at most", answer.name(), took.fold(0.0, f64::max))
     }
 
@@ -113,7 +115,7 @@ impl Issue<'_> {
         if !others.is_empty() {
             let _ = write!(text, " Other solvers and versions, one run each: {}.", others.join(", "));
         }
-        text
+        plain(&text)
     }
 
     fn theory(&self) -> &'static str {
@@ -129,8 +131,13 @@ impl Issue<'_> {
         self.confirmed.runs.iter().find(|row| matches!(row.step, Step::Confirm(_)))
     }
 
-    fn command(&self) -> &str {
-        self.target_row().map_or("", |row| &row.command)
+    fn version(&self) -> String {
+        plain(self.target_row().map_or("", |row| &row.version))
+    }
+
+    /// The target's command line, as a span of code.
+    fn command(&self) -> String {
+        code(self.target_row().map_or("", |row| &row.command))
     }
 
     /// What older versions of the target say of it; none if no older one was asked.

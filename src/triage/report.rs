@@ -9,7 +9,7 @@ use super::severity::Severity;
 use super::variants::Variant;
 use crate::explain::{Growth, WhereTime, markdown};
 use crate::known;
-use crate::markdown::{fenced, plain_cell};
+use crate::markdown::{fenced, plain, plain_cell};
 use crate::matrix::Matrix;
 use crate::oracle::performance::{Confirmed, NotConfirmed};
 use crate::reduce::size::Size;
@@ -141,7 +141,7 @@ impl Defect {
         if let Some(evidence) = evidence {
             writeln!(out, "{}", evidence.trim_end())?;
         } else {
-            writeln!(out, "# {}\n", self.title)?;
+            writeln!(out, "# {}\n", plain(&self.title))?;
             if self.confirmed_by_run {
                 writeln!(out, "**Confirmed by the run**: see its report there. Of the reduced form:\n")?;
             }

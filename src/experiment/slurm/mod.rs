@@ -107,8 +107,13 @@ impl Slurm {
     ///
     /// # Errors
     /// [`ExperimentError::NoSlurm`], [`ExperimentError::Slurm`]; [`ExperimentError::Submitting`] while somebody else
-    /// does; [`ExperimentError::Record`] if a file cannot be read or written.
+    /// does; [`ExperimentError::Record`] if a file cannot be read or written; [`ExperimentError::NotOneLine`].
     pub fn submit(&self, folder: &ExperimentFolder) -> Result<Submitted, ExperimentError> {
+        let root = absolute(folder.root()).display().to_string();
+        let mut in_head = [&root, &self.options.memory].into_iter().chain(&self.options.partition);
+        if let Some(text) = in_head.find(|text| text.contains(char::is_control)) {
+            return Err(ExperimentError::NotOneLine(text.clone()));
+        }
         let place = folder.root().join(names::SLURM);
         let logs = place.join(names::LOG);
         std::fs::create_dir_all(&logs).map_err(|source| RecordError::Write { path: logs, source })?;

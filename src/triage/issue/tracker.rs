@@ -32,7 +32,7 @@ impl Issue<'_> {
         let _ = write!(measured, "\n**Expected performance:**\n- {}\n", self.expected());
         let _ = write!(measured, "\n**System specifications:**\n- {}", self.machine);
         field(out, "Performance Measurements", &measured)?;
-        field(out, "Z3 Version", self.target_row().map_or("", |row| &row.version))?;
+        field(out, "Z3 Version", &self.version())?;
         let (is_one, last_good) = match self.regression() {
             None => ("I don't know", "no older version was asked".to_owned()),
             Some(Regression { last_good: Some(good), .. }) => ("Yes, this is slower than a previous version", good),
@@ -41,7 +41,7 @@ impl Issue<'_> {
         field(out, "Is this a regression?", is_one)?;
         field(out, "Last Working Version (if regression)", &last_good)?;
         field(out, "Primary Theory", self.theory())?;
-        field(out, "Solver Configuration", &format!("Command line: `{}`", self.command()))?;
+        field(out, "Solver Configuration", &format!("Command line: {}", self.command()))?;
         field(out, "Additional Context", &self.context())
     }
 
@@ -50,8 +50,8 @@ impl Issue<'_> {
         writeln!(out, "{}\n\n**Describe the bug**\n{}\n", self.title(), self.description())?;
         writeln!(out, "{}\n\n{}\n", self.input(), self.measurements())?;
         writeln!(out, "Expected: {}\n\n{}\n", self.expected(), self.context())?;
-        writeln!(out, "**Command line arguments**: `{}`", self.command())?;
-        writeln!(out, "**cvc5 version/commit**: {}", self.target_row().map_or("", |row| &row.version))?;
+        writeln!(out, "**Command line arguments**: {}", self.command())?;
+        writeln!(out, "**cvc5 version/commit**: {}", self.version())?;
         writeln!(out, "**Operating system**: {}\n", self.machine.system)?;
         writeln!(out, "**`configure.sh` options**\nNot known: a released package, unless you built it yourself.")
     }
@@ -59,7 +59,7 @@ impl Issue<'_> {
     /// For trackers that ask for nothing.
     fn plainly(&self, out: &mut String) -> fmt::Result {
         writeln!(out, "{}\n\n{}\n\n{}\n", self.title(), self.description(), self.input())?;
-        writeln!(out, "{}\n- Version: {}", self.measurements(), self.target_row().map_or("", |row| &row.version))?;
+        writeln!(out, "{}\n- Version: {}", self.measurements(), self.version())?;
         writeln!(out, "- System: {}\n\nExpected: {}\n\n{}", self.machine, self.expected(), self.context())
     }
 }
