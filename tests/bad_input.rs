@@ -267,6 +267,7 @@ fn large_inputs_are_read_or_refused_with_their_place() {
     for input in &inputs {
         let name = file(input);
         assert_read(input, "check", &program(&ground.path(), &["check", &name]));
+        assert_read(input, "convert", &program(&ground.path(), &["convert", "--dialect", "smtlib-2.6", &name]));
         let eval = program(&ground.path(), &["eval", "--model", "x.model", &name]);
         let mutate = program(&ground.path(), &["mutate", "mulstringfuzz", "--jobs", "1", &name]);
         if let At(..) = input.read {
@@ -279,9 +280,16 @@ fn large_inputs_are_read_or_refused_with_their_place() {
 #[test]
 fn a_line_of_fifty_megabytes_is_read() {
     let comment = format!("{DECLARATIONS}; {}\n(check-sat)\n", "x".repeat(50_000_000));
-    let inputs = [input("line", comment, Well)];
+    let open = format!("(= x \"{}", "x".repeat(50_000_000));
+    let inputs = [
+        input("comment", comment, Well),
+        input("literal", asserted(&format!("{open}\")")), Well),
+        input("open-literal", asserted(&open), At(3, 14)),
+    ];
     let ground = Ground::with(&inputs);
-    assert_read(&inputs[0], "check", &program(&ground.path(), &["check", &file(&inputs[0])]));
+    for input in &inputs {
+        assert_read(input, "check", &program(&ground.path(), &["check", &file(input)]));
+    }
 }
 
 /// The verbs that take a folder of scripts go on after those that they cannot read, and say which these are.

@@ -60,7 +60,7 @@ fn spawn(command: &mut Command, channel: &CounterChannel) -> Running {
 #[test]
 fn a_finished_run_counts_as_in_gcov() {
     for optimisation in ["-O0", "-O1", "-O2"] {
-        let Some(program) = Program::build(optimisation) else { return };
+        let Some(program) = Program::shared(optimisation) else { return };
         let data = program.stock_run(None);
         let gcov = gcov_table(program.path(), data.path());
         let map = whole_map(program.path());
@@ -79,7 +79,7 @@ fn a_finished_run_counts_as_in_gcov() {
 #[test]
 fn runs_cover_the_functions_and_branches_that_they_do_in_gcov() {
     for optimisation in ["-O0", "-O1", "-O2"] {
-        let Some(program) = Program::build(optimisation) else { return };
+        let Some(program) = Program::shared(optimisation) else { return };
         let map = whole_map(program.path());
         let cache = tempfile::tempdir().expect("a scratch folder");
         let flow = FlowMap::load_or_build(program.path(), cache.path(), &map).expect("a map of branches");
@@ -136,7 +136,7 @@ fn the_cached_map_of_branches_is_kept_true() {
 
 #[test]
 fn a_killed_run_counts_as_a_dump_at_the_same_point() {
-    let Some(program) = Program::build("-O1") else { return };
+    let Some(program) = Program::shared("-O1") else { return };
     let data = program.stock_run(Some("dump"));
     let gcov = gcov_table(program.path(), data.path());
     let map = whole_map(program.path());
@@ -176,7 +176,7 @@ fn is_empty(folder: &Path) -> bool {
 fn a_stock_program_with_the_library_counts_as_in_gcov_and_leaves_no_files() {
     let (_folder, library) = library();
     for optimisation in ["-O0", "-O2"] {
-        let Some(program) = Program::build(optimisation) else { return };
+        let Some(program) = Program::shared(optimisation) else { return };
         let map = whole_map(program.path());
         for point in [None, Some("exit")] {
             let gcov = gcov_table(program.path(), program.stock_run(point).path());
@@ -203,7 +203,7 @@ fn a_stock_program_with_the_library_counts_as_in_gcov_and_leaves_no_files() {
 
 #[test]
 fn a_killed_stock_program_with_the_library_counts_as_a_dump_at_the_same_point() {
-    let Some(program) = Program::build("-O1") else { return };
+    let Some(program) = Program::shared("-O1") else { return };
     let (_folder, library) = library();
     let gcov = gcov_table(program.path(), program.stock_run(Some("dump")).path());
     let map = whole_map(program.path());
@@ -275,6 +275,13 @@ fn observed_runs_have_coverage_by_every_way() {
     }
     assert!(observe(&files, ENDLESS).coverage.is_none(), "it was killed");
     assert!(observe(&polite, ENDLESS).coverage.is_some_and(|counts| counts.len() > quick.len()));
+    // One that is killed before it has shared anything costs its own coverage, not the campaign.
+    let mut killed = shared.clone();
+    killed.solver.executable = "/bin/sh".into();
+    for end in ["kill -KILL $$", "kill -SEGV $$"] {
+        killed.solver.profile.arguments = vec!["-c".to_owned(), end.to_owned()];
+        assert!(observe(&killed, QUICK).coverage.is_none(), "{end}");
+    }
     // A build that cannot yield counts is refused before anything is evaluated.
     let refusal = |executable, counters| open(executable, counters, "").expect_err("no counts").to_string();
     assert!(refusal("shared", "data-files").contains("wrote no .gcda files"));
@@ -317,7 +324,7 @@ fn own_sources_only_by_default_and_the_cache_is_kept_true() {
 
 #[test]
 fn programs_that_share_nothing_are_told_apart() {
-    let Some(program) = Program::build("-O0") else { return };
+    let Some(program) = Program::shared("-O0") else { return };
     let map = whole_map(program.path());
     let channel = CounterChannel::new(&map).expect("shared memory");
     spawn(&mut Command::new("true"), &channel).wait();

@@ -1,4 +1,4 @@
-//! Each kind of file in a run directory is emptied, cut, changed and overwritten: every verb that reads it says which file it is, or
+//! Each kind of file in the folder of a run, a hunt or an experiment is emptied, cut, changed and overwritten: every verb that reads it says which file it is, or
 //! does without it, and never fails by a fault of its own.
 
 mod shell_solver;
@@ -8,7 +8,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-use shell_solver::solver_that;
+use shell_solver::{EXPERIMENT, solver_that};
 
 /// Answers as a solver does to what it is asked besides.
 const READY: &str = "echo sat; if grep -q get-model \"$1\"; then echo '()'; fi";
@@ -77,19 +77,41 @@ fn damage(path: &Path, how: &str) {
     fs::write(path, bytes).expect("a file");
 }
 
-#[test]
-fn damage_to_any_file_of_a_run_is_told_by_every_verb_that_reads_it() {
-    let folder = tempfile::tempdir_in("/dev/shm").or_else(|_| tempfile::tempdir()).expect("a scratch folder");
-    let folder = folder.path();
+/// A folder with the solvers, in which this command has made `whole`.
+fn after(command: &str) -> tempfile::TempDir {
+    let scratch = tempfile::tempdir_in("/dev/shm").or_else(|_| tempfile::tempdir()).expect("a scratch folder");
+    let folder = scratch.path();
     let mine = solver_that(folder, "mine", &format!("{FAULTY}\n{READY}"));
     fs::write(folder.join("own.toml"), mine + &solver_that(folder, "other", READY)).expect("a file");
-    let begun = program(
-        folder,
+    fs::write(folder.join("tiny.toml"), EXPERIMENT).expect("a file");
+    let seed = "(declare-const s String)(assert (str.prefixof s s))(check-sat)";
+    fs::write(folder.join("seed.smt2"), seed).expect("a file");
+    let begun = program(folder, command);
+    assert!(begun.status.success(), "{}", String::from_utf8_lossy(&begun.stderr));
+    scratch
+}
+
+#[test]
+fn damage_to_any_file_of_a_hunt_is_told_by_every_verb_that_reads_it() {
+    let folder =
+        after("hunt --seeds seed.smt2 --strategy none --solver mine --solver other --profiles own.toml --out whole");
+    assert!(times_told(folder.path(), &["status run", "hunt --resume run --quiet"]) > 2);
+}
+
+#[test]
+fn damage_to_any_file_of_an_experiment_is_told_by_every_verb_that_reads_it() {
+    let folder = after("experiment run tiny.toml --profiles own.toml --limit 50ms --out whole");
+    let verbs = ["experiment status run", "experiment tables run", "experiment run run --profiles own.toml --quiet"];
+    assert!(times_told(folder.path(), &verbs) > 5);
+}
+
+#[test]
+fn damage_to_any_file_of_a_run_is_told_by_every_verb_that_reads_it() {
+    let folder = after(
         "fuzz --profiles own.toml --target mine --reference other --variant no-coverage --limit 50ms --confirm-limit 60ms \
          --pop 6 --generations 2 --jobs 2 --seed 3 --quiet --out whole",
     );
-    assert!(begun.status.success(), "{}", String::from_utf8_lossy(&begun.stderr));
-    let kinds = files_by_kind(&folder.join("whole"));
+    let kinds = files_by_kind(&folder.path().join("whole"));
     assert!(kinds.len() > 25 && kinds.contains_key("triage/triage.json"), "{kinds:?}");
     let verbs = [
         "status run",
@@ -98,8 +120,13 @@ fn damage_to_any_file_of_a_run_is_told_by_every_verb_that_reads_it() {
         "fuzz --resume run --profiles own.toml --no-triage --no-hunt --quiet",
         "triage run --target mine --reference other --profiles own.toml --limit 50ms --budget 0s --no-explain --out run/triage",
     ];
+    assert!(times_told(folder.path(), &verbs) > 20);
+}
+
+/// Runs the verbs on damaged copies of `whole`, which are named `run`. Returns how often one failed, naming the file.
+fn times_told(folder: &Path, verbs: &[&str]) -> u32 {
     let mut told = 0;
-    for (number, (kind, file)) in kinds.iter().enumerate() {
+    for (number, (kind, file)) in files_by_kind(&folder.join("whole")).iter().enumerate() {
         // Two ways for each kind: all ways are met by some file of each folder.
         for how in [DAMAGE[number % 4], DAMAGE[(number + 1) % 4]] {
             let root = folder.join("run");
@@ -107,7 +134,7 @@ fn damage_to_any_file_of_a_run_is_told_by_every_verb_that_reads_it() {
             damage(&root.join(file), how);
             // Drawing its plots takes the page most of the time of this test.
             let is_drawn = how == DAMAGE[number % 4];
-            for verb in verbs.into_iter().filter(|verb| is_drawn || !verb.starts_with("report")) {
+            for verb in verbs.iter().filter(|verb| is_drawn || !verb.starts_with("report")) {
                 let output = program(folder, verb);
                 let said = String::from_utf8_lossy(&output.stderr);
                 let what = format!("{kind} {how}, `{verb}`: {:?}\n{said}", output.status.code());
@@ -124,5 +151,5 @@ fn damage_to_any_file_of_a_run_is_told_by_every_verb_that_reads_it() {
             }
         }
     }
-    assert!(told > 20, "{told}");
+    told
 }

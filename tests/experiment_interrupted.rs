@@ -110,11 +110,7 @@ fn an_experiment_that_is_killed_again_and_again_ends_as_planned() {
         && kill(Pid::from_raw(worker), Signal::SIGKILL).is_ok()
     {
         let (status, said) = third.wait();
-        // It may have ended in the same moment.
-        if status.code() != Some(0) {
-            assert_eq!(status.code(), Some(2), "{said}");
-            assert!(said.contains(&format!("1 of 4 runs failed, {run} first: signal 9 ended it")), "{said}");
-        }
+        assert_eq!(status.code(), Some(0), "{run} is started once more: {said}");
     } else {
         third.wait();
     }

@@ -11,12 +11,15 @@ use std::path::Path;
 use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
-use faults::{Kind, at_change, with_jumping_calendar};
+use faults::{Kind, at_change, with_jumping_calendar, with_sleeping_machine};
+use mulstringfuzz::random::rng_for;
 use mulstringfuzz::record::{OBSERVATION_LOG, ObservationLog, names, read_suspects};
+use mulstringfuzz::solver::process::{Following, Interrupt};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
+use rand::RngExt;
 use serde_json::Value;
-use shell_solver::solver_that;
+use shell_solver::{EXPERIMENT, solver_that};
 use tempfile::TempDir;
 
 /// Far above what anything takes on a busy machine: a guard against waiting for ever.
@@ -93,6 +96,7 @@ fn rows(root: &Path, name: &str) -> Vec<String> {
 fn assert_sound(folder: &Path, run: &str) {
     let root = folder.join(run);
     let summary = json(&root.join(names::SUMMARY));
+    assert_eq!(json(&root.join("environment.json"))["following"], serde_json::json!(Following::here()));
     let evaluations = rows(&root, names::EVALUATIONS);
     let ids: BTreeSet<&str> = evaluations.iter().filter_map(|row| row.split(',').next()).collect();
     assert_eq!(ids.len(), evaluations.len(), "no evaluation has two rows");
@@ -120,29 +124,46 @@ fn assert_sound(folder: &Path, run: &str) {
     }
 }
 
+/// The arguments that begin the search in `run`, or go on with it.
+fn begun_or_resumed(folder: &Path) -> String {
+    if folder.join("run").join(names::CONFIG).exists() {
+        "fuzz --resume run --profiles own.toml --jobs 1 --quiet".to_owned()
+    } else {
+        format!("{SEARCH} --out run")
+    }
+}
+
+/// What a run had recorded at the last look.
+#[derive(Default)]
+struct Kept {
+    evaluated: BTreeSet<u128>,
+    suspicions: usize,
+}
+
+impl Kept {
+    fn assert_grows(&mut self, root: &Path) {
+        let suspicions = folders(root, names::CANDIDATES) + folders(root, names::DEFECTS);
+        let now = Kept { evaluated: evaluated(root), suspicions };
+        assert!(now.evaluated.is_superset(&self.evaluated), "an evaluation is lost");
+        assert!(now.suspicions >= self.suspicions, "a suspicion is lost");
+        *self = now;
+    }
+}
+
 #[test]
 fn a_run_that_is_killed_at_its_changes_loses_nothing_and_counts_nothing_twice() {
     let folder = place(FAULTY);
     let folder = folder.path();
     let root = folder.join("run");
-    let (mut kills, mut before, mut suspicions) = (0, BTreeSet::new(), 0);
+    let (mut kills, mut kept) = (0, Kept::default());
     let mut moment = 30;
     loop {
-        let arguments = if root.join(names::CONFIG).exists() {
-            "fuzz --resume run --profiles own.toml --jobs 1 --quiet".to_owned()
-        } else {
-            format!("{SEARCH} --out run")
-        };
-        let mut command = program(folder, &arguments);
+        let mut command = program(folder, &begun_or_resumed(folder));
         if kills < 25 {
             at_change(&mut command, folder, moment, Kind::Kill);
         }
         let ended = output(command);
-        let now = evaluated(&root);
-        assert!(now.is_superset(&before), "an evaluation is lost after kill {kills}");
-        let all = folders(&root, names::CANDIDATES) + folders(&root, names::DEFECTS);
-        assert!(all >= suspicions, "a suspicion is lost after kill {kills}");
-        (before, suspicions) = (now, all);
+        kept.assert_grows(&root);
         if ended.status.signal() != Some(9) {
             assert_done(&ended);
             break;
@@ -161,22 +182,74 @@ fn a_run_that_is_killed_at_its_changes_loses_nothing_and_counts_nothing_twice() 
     }
 }
 
-/// The kinds of faults, in turn, so that each meets changes of each kind.
-fn kind_of(step: u32) -> Kind {
-    [Kind::Full, Kind::Kill, Kind::Broken, Kind::Denied][step as usize % 4]
+/// Whether to take the time for all cases, as `scripts/soak.sh --faults` does.
+fn is_thorough() -> bool {
+    std::env::var_os("MULSTRINGFUZZ_ALL_FAULTS").is_some()
+}
+
+/// Kills the run, `delay` after it has taken the lock of `phase`. False if it came to its end before.
+fn is_killed_in(folder: &Path, phase: &str, delay: Duration) -> bool {
+    let mut child = spawned(program(folder, &begun_or_resumed(folder)));
+    let (lock, number) = (folder.join(phase).join(names::LOCK), child.id().to_string());
+    let has_lock = || fs::read_to_string(&lock).is_ok_and(|holder| holder.trim() == number);
+    wait_until(phase, || has_lock() || child.try_wait().expect("it is ours").is_some());
+    std::thread::sleep(delay);
+    child.kill().expect("it is ours");
+    let ended = child.wait_with_output().expect("it is ours");
+    assert!(ended.status.success() || ended.status.signal() == Some(9), "{}", said(&ended));
+    !ended.status.success()
+}
+
+#[test]
+fn a_run_that_is_killed_at_random_moments_of_search_triage_and_hunt_ends_as_its_replay() {
+    let (wanted, in_a_row) = if is_thorough() { (200, 25) } else { (3, 3) };
+    let mut rng = rng_for(20, 0, 0);
+    let mut kills = [0; 3];
+    while kills.iter().sum::<u32>() < wanted {
+        let folder = place(FAULTY);
+        let folder = folder.path();
+        let mut kept = Kept::default();
+        for (kills, (phase, milliseconds)) in
+            kills.iter_mut().zip([("run", 600), ("run/triage", 600), ("run/hunt", 60)])
+        {
+            for _ in 0..in_a_row {
+                if !is_killed_in(folder, phase, Duration::from_millis(rng.random_range(0..milliseconds))) {
+                    break;
+                }
+                *kills += 1;
+                kept.assert_grows(&folder.join("run"));
+            }
+        }
+        assert_done(&output(program(folder, &begun_or_resumed(folder))));
+        kept.assert_grows(&folder.join("run"));
+        assert_sound(folder, "run");
+    }
+    eprintln!("kills after the start of search, triage and hunt: {kills:?}");
+    assert!(!is_thorough() || !kills.contains(&0));
+}
+
+const KINDS: [Kind; 4] = [Kind::Full, Kind::Kill, Kind::Broken, Kind::Denied];
+
+/// These changes with the kinds of faults in turn, so that each meets changes of each kind.
+fn in_turn(changes: impl Iterator<Item = u32>, kinds: &[Kind]) -> Vec<(u32, Kind)> {
+    changes.zip(kinds.iter().copied().cycle()).take(10_000).collect()
+}
+
+/// A sample, or if there is time a full disk and lost rights at every change.
+fn every_change_or(sample: Vec<(u32, Kind)>) -> Vec<(u32, Kind)> {
+    if is_thorough() { in_turn((1..).flat_map(|at| [at, at]), &[Kind::Full, Kind::Denied]) } else { sample }
 }
 
 /// Does `work` once for each of these changes, in a folder of its own, with a program in which it is faulty; until several in a
 /// row are told by nobody, because they are not met any more. `begun` runs the faulty program, `goes_on` is to bring it to its end.
 fn with_faults(
-    changes: impl Iterator<Item = u32>,
+    changes: Vec<(u32, Kind)>,
     mine: &str,
     begun: impl Fn(&Path) -> String,
     goes_on: impl Fn(&Path, u32),
 ) -> u32 {
     let (mut faults, mut untold) = (0, 0);
-    for (step, at) in (0..).zip(changes) {
-        let kind = kind_of(step);
+    for (at, kind) in changes {
         let folder = place(mine);
         let mut command = program(folder.path(), &begun(folder.path()));
         at_change(&mut command, folder.path(), at, kind);
@@ -184,12 +257,14 @@ fn with_faults(
         let is_met = ended.status.signal() == Some(9) || is_told(&ended, &format!("{kind:?} at change {at}"));
         // That a file was not removed in passing is told by nobody.
         untold = if is_met { 0 } else { untold + 1 };
-        if untold > 3 {
+        if untold > if is_thorough() { 9 } else { 3 } {
             break;
         }
         faults += u32::from(is_met);
         goes_on(folder.path(), at);
     }
+    assert!(untold > 3, "the changes ran out before the program's did");
+    eprintln!("{}: {faults} faults", std::thread::current().name().unwrap_or_default());
     eprintln!("{faults} faults");
     faults
 }
@@ -207,7 +282,8 @@ fn a_run_ends_with_its_code_at_whatever_change_a_fault_comes_and_goes_on_without
         assert!(report.status.success() || at < 50, "{}", said(&report));
         assert_done(&output(program(folder, "fuzz --resume run --profiles own.toml --quiet --jobs 2")));
     };
-    let faults = with_faults((0..).map(|step| 3 + step * (7 * step + 20)), FAULTY, |_| begin.clone(), goes_on);
+    let faults =
+        with_faults(in_turn((0..).map(|step| 3 + step * (7 * step + 20)), &KINDS), FAULTY, |_| begin.clone(), goes_on);
     assert!(faults > 5, "{faults}");
 }
 
@@ -238,7 +314,7 @@ fn a_hunt_ends_with_its_code_at_whatever_change_a_fault_comes_and_goes_on_withou
         let defects = hunt["defects"].as_array().map(Vec::len);
         assert_eq!((&hunt["instances"], defects), (&3.into(), Some(1)), "after change {at}: {hunt}");
     };
-    let faults = with_faults(1.., CRASHING, begun, goes_on);
+    let faults = with_faults(every_change_or(in_turn(1.., &KINDS)), CRASHING, begun, goes_on);
     assert!(faults > 20, "{faults}");
 }
 
@@ -258,7 +334,26 @@ fn a_triage_ends_with_its_code_at_whatever_change_a_fault_comes_and_is_completed
         assert_eq!((&triage["instances"], defects), (&1.into(), Some(1)), "after change {at}: {triage}");
         assert!(folder.join("out/clusters/001/report.md").is_file());
     };
-    let faults = with_faults((0..).map(|step| 1 + step * (step + 1)), slow, begun, goes_on);
+    let faults =
+        with_faults(every_change_or(in_turn((0..).map(|step| 1 + step * (step + 1)), &KINDS)), slow, begun, goes_on);
+    assert!(faults > 5, "{faults}");
+}
+
+#[test]
+fn an_experiment_ends_with_its_code_at_whatever_change_a_fault_comes_and_is_completed_without_it() {
+    let verb = "experiment run tiny.toml --profiles own.toml --out out --quiet";
+    let begun = |folder: &Path| {
+        fs::write(folder.join("tiny.toml"), EXPERIMENT).expect("a file");
+        verb.to_owned()
+    };
+    let goes_on = |folder: &Path, at: u32| {
+        assert_done(&output(program(folder, verb)));
+        let tables = fs::read_to_string(folder.join("out/tables/tables.md")).expect("tables");
+        assert!(tables.contains("1 of 1 run"), "after change {at}: {tables}");
+        assert_eq!(rows(&folder.join("out/runs/only/001"), names::EVALUATIONS).len(), 8, "after change {at}");
+    };
+    let sample = in_turn((0..).map(|step| 1 + step * (step + 1) / 2), &[Kind::Full, Kind::Broken, Kind::Denied]);
+    let faults = with_faults(every_change_or(sample), "", begun, goes_on);
     assert!(faults > 5, "{faults}");
 }
 
@@ -272,6 +367,40 @@ fn wait_until(what: &str, mut is_so: impl FnMut() -> bool) {
         assert!(begun.elapsed() < PATIENCE, "{what}");
         std::thread::sleep(Duration::from_millis(5));
     }
+}
+
+/// Runs an experiment of three runs, one after the other, with this program. Returns its exit code and the runs that began.
+fn three_runs(folder: &Path, program: &Path) -> (Option<i32>, usize) {
+    fs::write(folder.join("tiny.toml"), EXPERIMENT.replace("repeats = 1", "repeats = 3")).expect("a file");
+    let mut command = Command::new(program);
+    command
+        .args("experiment run tiny.toml --profiles own.toml --out out --jobs 1 --quiet".split(' '))
+        .current_dir(folder);
+    (output(command).status.code(), folders(folder, "out/runs/only"))
+}
+
+#[test]
+fn one_run_that_cannot_write_spares_the_others_and_a_second_one_ends_the_experiment() {
+    for (blocked, begun) in [("001", 3), ("001 002", 2)] {
+        let folder = place(&format!(
+            "for run in {blocked}; do mkdir \"${{0%/*}}/out/runs/only/$run/summary.json.new\"; done 2>&-"
+        ));
+        assert_eq!(
+            three_runs(folder.path(), env!("CARGO_BIN_EXE_mulstringfuzz").as_ref()),
+            (Some(4), begun),
+            "{blocked}"
+        );
+    }
+}
+
+#[test]
+fn an_experiment_goes_on_after_its_program_was_removed() {
+    let home = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).expect("a folder");
+    let program = home.path().join("mulstringfuzz");
+    fs::hard_link(env!("CARGO_BIN_EXE_mulstringfuzz"), &program).expect("a link");
+    let folder = place(&format!("[ -d \"${{0%/*}}/out/runs/only/001\" ] && rm -f '{}'", program.display()));
+    assert_eq!(three_runs(folder.path(), &program), (Some(0), 3));
+    assert!(!program.exists());
 }
 
 #[test]
@@ -309,6 +438,87 @@ fn a_signal_ends_a_run_with_its_results_and_a_second_one_at_once() {
     }
 }
 
+const DEAF: &str = "MULSTRINGFUZZ_TEST_DEAF";
+
+/// Stands for a run that does not get to its end after a signal.
+#[test]
+fn deaf() {
+    let Some(folder) = std::env::var_os(DEAF) else { return };
+    let interrupt = Interrupt::on_signals().expect("handlers");
+    fs::write(Path::new(&folder).join("ready"), "").expect("a file");
+    wait_until("a signal", || interrupt.is_set());
+    fs::write(Path::new(&folder).join("told"), "").expect("a file");
+    std::thread::sleep(PATIENCE);
+}
+
+#[test]
+fn a_second_signal_ends_a_process_that_the_first_did_not() {
+    for (signal, code) in [(Signal::SIGINT, 130), (Signal::SIGTERM, 143), (Signal::SIGHUP, 129)] {
+        let folder = place("");
+        let mut command = Command::new(std::env::current_exe().expect("our own path"));
+        command.args(["deaf", "--exact"]).env(DEAF, folder.path());
+        let mut child = spawned(command);
+        for sign in ["ready", "told"] {
+            wait_until(sign, || folder.path().join(sign).exists());
+            kill(Pid::from_raw(child.id().cast_signed()), signal).expect("it is ours");
+        }
+        assert_eq!(child.wait().expect("it is ours").code(), Some(code));
+    }
+}
+
+/// Runs its arguments on a terminal, and closes that once the run has a checkpoint.
+const CLOSES_THE_TERMINAL: &str = "
+import os, pty, select, sys
+child, terminal = pty.fork()
+if child == 0:
+    os.execv(sys.argv[1], sys.argv[1:])
+while not os.path.exists('run/checkpoint'):
+    if select.select([terminal], [], [], 0.01)[0]:
+        os.read(terminal, 1 << 16)
+os.close(terminal)
+sys.exit(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]))
+";
+
+#[test]
+fn a_run_whose_terminal_is_closed_ends_with_its_results() {
+    let folder = place("");
+    let folder = folder.path();
+    let arguments = SEARCH.replace("--generations 2", "--generations 4000").replace("--quiet", "--out run");
+    let mut command = Command::new("python3");
+    command.args(["-c", CLOSES_THE_TERMINAL, env!("CARGO_BIN_EXE_mulstringfuzz")]).args(arguments.split_whitespace());
+    command.current_dir(folder).env("TERM", "xterm");
+    let ended = output(command);
+    assert_eq!(json(&folder.join("run").join(names::SUMMARY))["stop_reason"], "interrupted");
+    assert_eq!(ended.status.code(), Some(130), "{}", said(&ended));
+    assert_done(&output(program(folder, "fuzz --resume run --generations 2 --profiles own.toml --quiet")));
+}
+
+#[test]
+fn hours_in_which_the_machine_sleeps_are_no_timeouts_and_cost_no_budget() {
+    // The machine sleeps for an hour in each run of the target.
+    let folder = place("echo >>\"${0%/*}/hours\"; sleep 0.03");
+    let folder = folder.path();
+    let arguments = SEARCH.replace("50ms", "5s").replace("60ms", "5s");
+    let mut command = program(folder, &format!("{arguments} --budget 30m --out run"));
+    with_sleeping_machine(&mut command, &folder.join("hours"));
+    assert_done(&output(command));
+    assert!(fs::read(folder.join("hours")).expect("it slept").len() >= 18);
+    let summary = json(&folder.join("run").join(names::SUMMARY));
+    assert_eq!((&summary["stop_reason"], &summary["candidates"]), (&"generations".into(), &0.into()), "{summary}");
+    assert!(rows(&folder.join("run"), names::EVALUATIONS).iter().all(|row| !row.contains("timeout")));
+}
+
+#[test]
+fn a_resumed_run_says_that_its_solver_was_built_again() {
+    let folder = place("");
+    let folder = folder.path();
+    let run = || said(&output(program(folder, &begun_or_resumed(folder))));
+    run();
+    assert!(!run().contains("has changed"));
+    fs::File::open(folder.join("mine")).and_then(|file| file.set_modified(std::time::UNIX_EPOCH)).expect("a new date");
+    assert!(run().contains("mine, has changed since the run began"));
+}
+
 #[test]
 fn a_budget_is_of_time_that_passes_whatever_the_calendar_says() {
     let folder = place("");
@@ -344,4 +554,19 @@ fn a_folder_in_which_somebody_searches_is_refused_to_all_who_would_change_it() {
     assert_done(&output(program(folder, "status run")));
     child.kill().expect("it is ours");
     child.wait().expect("it is ours");
+}
+
+#[test]
+fn a_folder_in_which_somebody_triages_is_refused_to_a_second_triage() {
+    let folder = place("if grep -q bvadd \"$1\"; then touch \"${0%/*}/asked\"; exec sleep 200; fi");
+    let folder = folder.path();
+    seeds(folder);
+    let verb = "triage seeds --target mine --reference other --profiles own.toml --limit 5m --out out --no-explain";
+    let mut child = spawned(program(folder, verb));
+    wait_until("it begins", || folder.join("asked").exists());
+    let refused = output(program(folder, verb));
+    child.kill().expect("it is ours");
+    child.wait().expect("it is ours");
+    assert_eq!(refused.status.code(), Some(2), "{}", said(&refused));
+    assert!(said(&refused).contains("is in use by process"), "{}", said(&refused));
 }

@@ -166,8 +166,9 @@ impl Campaign<'_> {
         let tried: BTreeSet<&str> =
             defects.all().filter(|each| !each.reason.is_empty()).map(|each| each.class.as_str()).collect();
         let untried = || defects.all().filter(|each| each.reason.is_empty() && !knowledge.explains(each.number));
-        let state = |id: u32| defects.all().find(|each| each.id == id).map(|each| each.state);
-        let open = knowledge.distinct().filter(|ids| ids.iter().all(|id| state(*id) != Some(DefectState::Confirmed)));
+        let confirmed: BTreeSet<u32> =
+            defects.all().filter(|each| each.state == DefectState::Confirmed).map(|each| each.id).collect();
+        let open = knowledge.distinct().filter(|ids| ids.iter().all(|id| !confirmed.contains(id)));
         let open: BTreeSet<u32> = open.flatten().copied().collect();
         if let Some(distinct) = untried().find(|each| open.contains(&each.id)) {
             return Some(distinct.number);

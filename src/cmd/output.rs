@@ -3,6 +3,8 @@
 use std::io::{self, Write};
 use std::path::PathBuf;
 
+use nix::sys::stat::fstat;
+
 use crate::exit::{AlreadyReported, NotWritten, Status};
 
 /// Standard output, for a verb's result. What a reader that stopped reading misses is no error; any other failure is
@@ -44,7 +46,7 @@ impl StandardOutput {
     /// The outcome of an attempt to write `whole` bytes.
     fn outcome(&mut self, attempt: io::Result<usize>, whole: usize) -> io::Result<usize> {
         match attempt {
-            Err(error) if error.kind() == io::ErrorKind::BrokenPipe => {
+            Err(error) if error.kind() == io::ErrorKind::BrokenPipe || is_hang_up(&error) => {
                 self.is_closed = true;
                 Ok(whole)
             }
@@ -57,6 +59,13 @@ impl StandardOutput {
             written => written,
         }
     }
+}
+
+/// Whether the error says that our terminal was closed. The same number from a file is a failing disk.
+fn is_hang_up(error: &io::Error) -> bool {
+    // A closed terminal no longer answers `isatty`.
+    let is_device = || fstat(io::stdout()).is_ok_and(|it| it.st_mode & libc::S_IFMT == libc::S_IFCHR);
+    error.raw_os_error() == Some(libc::EIO) && is_device()
 }
 
 impl Write for StandardOutput {

@@ -49,11 +49,19 @@ impl<'a> Counting<'a> {
         Ok(Counting { map, place: Place::Memory(channel) })
     }
 
-    /// The counters of `run`, which has ended. `None` if it wrote no files, or not all: that is what the solver did, not
-    /// an error.
+    /// The counters of `run`, which has ended. `None` if it wrote no files, or not all, or was killed before it shared its
+    /// counters: none of these is an error.
     pub(super) fn counters(&self, run: &Run) -> Result<Option<Counters>, CoverageError> {
         match (&self.place, run.exit) {
-            (Place::Memory(channel), _) => channel.collect(self.map).map(Some),
+            (Place::Memory(channel), _) => match channel.collect(self.map) {
+                Err(error @ CoverageError::NotShared(_))
+                    if run.stopped.is_some() || matches!(run.exit, Exit::Signal(_)) =>
+                {
+                    tracing::warn!(%error, "a run without coverage");
+                    Ok(None)
+                }
+                collected => collected.map(Some),
+            },
             // It may have died while it wrote them, and counts are exact or none.
             (Place::Files(_), Exit::Signal(_)) => Ok(None),
             (Place::Files(folder), Exit::Code(_)) => match read_data_folder(folder.path(), self.map) {

@@ -21,6 +21,20 @@ pub struct Worker {
     pub arguments: Vec<String>,
 }
 
+impl Worker {
+    /// The program; if it is the one that runs now and has been built again or removed, the kernel's link to the old file.
+    /// All tasks of an experiment thus run the same build.
+    fn executable(&self) -> PathBuf {
+        let mut gone = self.program.clone().into_os_string();
+        gone.push(" (deleted)");
+        if std::env::current_exe().is_ok_and(|now| now == gone) {
+            format!("/proc/{}/exe", std::process::id()).into()
+        } else {
+            self.program.clone()
+        }
+    }
+}
+
 /// How tasks are run.
 #[derive(Clone, Debug)]
 pub struct Local {
@@ -120,12 +134,19 @@ impl Local {
                 continue;
             }
             // By its name: its index is another if an arm is added meanwhile.
-            let command = Command::new(&self.worker.program)
-                .args(["experiment", "task"])
-                .arg(folder.root())
-                .args(["--run", &task.to_string()])
-                .args(&self.worker.arguments);
-            let run = run(command, &Limits::wall(f64::INFINITY), interrupt)?;
+            let command = || {
+                Command::new(self.worker.executable())
+                    .args(["experiment", "task"])
+                    .arg(folder.root())
+                    .args(["--run", &task.to_string()])
+                    .args(&self.worker.arguments)
+            };
+            let attempt = || run(command(), &Limits::wall(f64::INFINITY), interrupt);
+            let mut run = attempt()?;
+            // Most often the machine was short of memory for a moment, and nobody is there to start the run again.
+            if run.exit == Exit::Signal(libc::SIGKILL) && !interrupt.is_set() {
+                run = attempt()?;
+            }
             if run.succeeded() || run.stopped == Some(Stopped::Interrupted) {
                 continue;
             }

@@ -1,10 +1,12 @@
 //! A run that is recorded: its configuration, and whether the solvers are still those that it was made with.
 
+use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 
 use anyhow::Context;
 
 use crate::config::{Config, Settings};
+use crate::console::say;
 use crate::record::format::{Environment, SolverRecord};
 use crate::record::{RecordError, names, read_environment};
 use crate::smtlib::signature;
@@ -33,7 +35,7 @@ pub(crate) fn load_theories(config: &Config) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Checks that the solver in a role is that of an earlier run.
+/// Checks that the solver in a role is that of an earlier run, and warns if it has been built again since.
 ///
 /// # Errors
 /// Names both versions.
@@ -48,6 +50,12 @@ pub(crate) fn check_same(environment: &Environment, role: &str, solver: &Solver)
         now.name,
         now.version
     );
+    if before.modified_at.is_some() && before.modified_at != now.modified_at {
+        say!(
+            "warning: the {role}, {}, has changed since the run began: the results may mix two builds",
+            now.executable
+        );
+    }
     Ok(())
 }
 
@@ -59,5 +67,6 @@ pub(crate) fn record(solver: &Solver) -> SolverRecord {
         version: solver.version.to_string(),
         executable: solver.executable.display().to_string(),
         arguments,
+        modified_at: solver.executable.metadata().ok().map(|file| file.mtime()),
     }
 }

@@ -20,7 +20,7 @@ use crate::config::{Config, Settings};
 use crate::exit::NotWritten;
 use crate::job::recorded::recorded;
 use crate::oracle::prover::Prover;
-use crate::record::names;
+use crate::record::{RunDirectory, names};
 use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
 use crate::triage::overview::Triage;
@@ -121,6 +121,7 @@ pub(super) fn triaged(
         fs::create_dir_all(&args.out).map_err(|source| NotWritten { path: args.out.clone(), source })?;
         let bench = Bench::open(args, halt, end)?;
         fs::create_dir_all(bench.reductions()).map_err(|source| NotWritten { path: args.out.clone(), source })?;
+        let _alone = RunDirectory::claim(&args.out)?;
         let earlier = Earlier::read(&bench);
         let (mut groups, mut dropped) = bench.peel_all(&raws)?;
         earlier.stand_in(&raws, bench.target.dialect(), &mut groups, &mut dropped);

@@ -209,7 +209,7 @@ impl ObservationLog {
 
     /// Whether an individual with this number or a later one was evaluated.
     pub fn has_from(&self, id: u32) -> bool {
-        self.evaluations.values().any(|(other, _)| *other >= id)
+        self.evaluations.values().any(|(other, _)| (id..UNNUMBERED).contains(other))
     }
 
     /// The recorded evaluation of the individual with this fingerprint.

@@ -3,7 +3,8 @@
 pub(crate) mod solver;
 
 use std::fs;
-use std::path::Path;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use crate::gcov::compiler;
@@ -16,21 +17,43 @@ const POINT_C: &str = include_str!("point.c");
 /// A built program: its folder has `stock`, `stock-no-pie`, `stock-stripped` and `stock-static` (the ordinary gcov
 /// runtime), `shared` and `shared-pie` (ours).
 pub(crate) struct Program {
-    pub(crate) folder: tempfile::TempDir,
+    folder: PathBuf,
+    _scratch: Option<tempfile::TempDir>,
 }
 
 impl Program {
     /// `None`, with a notice, when there is no GCC 12 to build it with.
     pub(crate) fn build(optimisation: &str) -> Option<Program> {
-        let folder = tempfile::tempdir().expect("a scratch folder");
+        let scratch = tempfile::tempdir().expect("a scratch folder");
+        Program::compiled(Program { folder: scratch.path().to_owned(), _scratch: Some(scratch) }, optimisation)
+    }
+
+    /// The same for tests that do not change it: it is built only once for all of them.
+    pub(crate) fn shared(optimisation: &str) -> Option<Program> {
+        let runtime = [include_str!("../../gcov-tools/runtime.c"), include_str!("../../gcov-tools/shared_counters.h")];
+        let inputs = (compiler()?, [SHAPES_H, MAIN_CPP, OTHER_CPP, POINT_C, include_str!("mod.rs")], runtime);
+        let hash = BuildHasherDefault::<DefaultHasher>::new().hash_one(inputs);
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("program-{hash:x}{optimisation}"));
+        fs::create_dir_all(&folder).expect("a folder");
+        let lock = fs::File::create(folder.join("lock")).expect("a file");
+        lock.lock().expect("a lock");
+        let done = folder.join("done");
+        let mut program = Program { folder: folder.canonicalize().expect("a folder"), _scratch: None };
+        if !done.exists() {
+            program = Program::compiled(program, optimisation)?;
+            fs::write(done, "").expect("a file");
+        }
+        Some(program)
+    }
+
+    fn compiled(program: Program, optimisation: &str) -> Option<Program> {
         let compiler = compiler()?;
         for (name, text) in
             [("shapes.h", SHAPES_H), ("main.cpp", MAIN_CPP), ("other.cpp", OTHER_CPP), ("point.c", POINT_C)]
         {
-            fs::write(folder.path().join(name), text).expect("a source file");
+            fs::write(program.path().join(name), text).expect("a source file");
         }
         let runtime = Path::new(env!("CARGO_MANIFEST_DIR")).join("gcov-tools/runtime.c");
-        let program = Program { folder };
         let flags = ["-g0", optimisation];
         program.run(&compiler, &[&flags[..], &["--coverage", "-c", "main.cpp"]].concat());
         program.run(&compiler, &[&flags[..], &["--coverage", "-c", "other.cpp"]].concat());
@@ -52,7 +75,7 @@ impl Program {
     }
 
     pub(crate) fn path(&self) -> &Path {
-        self.folder.path()
+        &self.folder
     }
 
     /// A program of which one unit is in a shared library; its name.

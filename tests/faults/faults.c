@@ -8,6 +8,7 @@
 //                 denied  from that change on nothing can be opened for writing, made, renamed or removed
 //                 kill    the process is killed by SIGKILL at that change, a write after half of its bytes
 //   FAULTS_CLOCK  each look at the calendar is so many seconds later, and earlier, in turn
+//   FAULTS_SLEPT  a file with one byte for each hour that the machine has slept
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
@@ -32,6 +33,7 @@ static const char *under;
 static long at;
 static enum kind kind;
 static long jump;
+static const char *slept;
 static atomic_long changes, looks;
 
 #define REAL(name) ((__typeof__(&name))dlsym(RTLD_NEXT, #name))
@@ -40,6 +42,7 @@ __attribute__((constructor)) static void begin(void)
 {
     const char *name = getenv("FAULTS_KIND"), *number = getenv("FAULTS_AT"), *clock = getenv("FAULTS_CLOCK");
     under = getenv("FAULTS_UNDER");
+    slept = getenv("FAULTS_SLEPT");
     at = number ? atol(number) : 0;
     jump = clock ? atol(clock) : 0;
     if (!name || !under)
@@ -240,5 +243,8 @@ int clock_gettime(clockid_t clock, struct timespec *time)
     int result = REAL(clock_gettime)(clock, time);
     if (jump && clock == CLOCK_REALTIME)
         time->tv_sec += ++looks % 2 ? jump : -jump;
+    struct stat hours;
+    if (slept && (clock == CLOCK_REALTIME || clock == CLOCK_BOOTTIME) && stat(slept, &hours) == 0)
+        time->tv_sec += 3600 * hours.st_size;
     return result;
 }

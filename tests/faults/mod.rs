@@ -43,6 +43,11 @@ pub(crate) fn with_jumping_calendar(command: &mut Command, seconds: u32) {
     command.env("LD_PRELOAD", library()).env("FAULTS_CLOCK", seconds.to_string());
 }
 
+/// Lets the machine seem to have slept for one hour for each byte of a file: the clocks that go on in a sleep are ahead.
+pub(crate) fn with_sleeping_machine(command: &mut Command, hours: &Path) {
+    command.env("LD_PRELOAD", library()).env("FAULTS_SLEPT", hours);
+}
+
 /// The library, compiled once for each test program.
 fn library() -> &'static Path {
     static LIBRARY: OnceLock<PathBuf> = OnceLock::new();

@@ -24,3 +24,14 @@ pub(crate) fn solver_that(folder: &Path, name: &str, does: &str) -> String {
         program.display()
     )
 }
+
+/// An experiment of one short run, with such solvers named `mine` and `other`.
+#[allow(dead_code, reason = "not every test runs an experiment")]
+pub(crate) const EXPERIMENT: &str = r#"
+title = "Tiny"
+baseline = "only"
+compute = ["results"]
+settings = { target = "mine", reference = "other", variant = "no-coverage", population = 4, generations = 1, limit = "1s" }
+scale.workstation = { repeats = 1, measure-limit = "1s" }
+arm = [{ name = "only" }]
+"#;
