@@ -9,21 +9,25 @@ use mulstringfuzz::smtlib::dialect::Dialect;
 use mulstringfuzz::smtlib::parser::{ParseOptions, parse, parse_all, parse_lenient};
 use mulstringfuzz::smtlib::printer::{PrintOptions, print};
 use mulstringfuzz::smtlib::script::{Command, Script};
+use mulstringfuzz::smtlib::sort::Sort;
 use mulstringfuzz::smtlib::term::{Head, TermId};
 
 /// How to read a script.
 type Reader = fn(&str, &str, &ParseOptions) -> Result<Script, mulstringfuzz::smtlib::parser::ParseError>;
 
-/// Whether text that is kept as it is written has string literals: another dialect spells them in another way.
-fn keeps_literals(script: &Script) -> bool {
+/// Whether another spelling changes what is read. Text that is kept as it is written may have string literals. An operator on a term
+/// of unknown sort may be of strings in one spelling (`Substring`), and of strings or sequences in another (`str.substr`).
+fn depends_on_spelling(script: &Script) -> bool {
     let is_literal = |command: &Command| matches!(command, Command::Other(text) if text.as_str().contains('"'));
     if script.commands.iter().any(is_literal) {
         return true;
     }
     let mut open: Vec<TermId> = script.commands.iter().flat_map(Command::terms).collect();
     let mut seen: HashSet<TermId> = open.iter().copied().collect();
+    let is_unsorted = |argument: &TermId| script.terms.sort(*argument) == Sort::UNKNOWN;
     while let Some(term) = open.pop() {
         match script.terms.head(term) {
+            Head::Operator(_) if script.terms.arguments(term).iter().any(is_unsorted) => return true,
             Head::Annotation(text) | Head::Verbatim(text) if text.as_str().contains('"') => return true,
             _ => open.extend(script.terms.arguments(term).iter().filter(|&&argument| seen.insert(argument))),
         }
@@ -38,7 +42,7 @@ fn reads_back(script: &Script, read: Reader) {
         match read(&printed, "printed", &ParseOptions { dialect: Some(dialect) }) {
             Ok(again) => {
                 assert_eq!(print(&again, dialect, &PrintOptions::default()), Ok(printed.clone()), "{dialect}");
-                if !keeps_literals(script) {
+                if !depends_on_spelling(script) {
                     assert!(again == *script, "{dialect}:\n{printed}");
                     assert_eq!(canonical_hash(&again), canonical_hash(script), "{dialect}:\n{printed}");
                 }

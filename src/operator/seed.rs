@@ -24,7 +24,12 @@ pub enum SeedError {
 /// # Errors
 /// [`SeedError`] if nothing is asserted.
 pub fn normalise_seed(seed: &Script) -> Result<Script, SeedError> {
-    let mut script = Script { commands: first_question(&seed.commands), terms: seed.terms.clone() };
+    let mut script = seed.clone();
+    if script.commands.iter().any(|command| command.sets_global_declarations() == Some(true)) {
+        // The name of a term may outlast its assertion.
+        remove_annotations(&mut script);
+    }
+    script.commands = first_question(&script.commands);
     if script.assertions().next().is_none() {
         return Err(SeedError::NoAssertion);
     }
@@ -39,7 +44,9 @@ fn first_question(commands: &[Command]) -> Vec<Command> {
     let mut question: Vec<Command> = Vec::new();
     // The length of `question` at every `push`, to go back to at its `pop`.
     let mut levels: Vec<usize> = Vec::new();
+    let mut are_global = false;
     for command in commands {
+        are_global = command.sets_global_declarations().unwrap_or(are_global);
         match command {
             Command::SetLogic(_) | Command::Declare(_) | Command::Define(_) | Command::DefineRecursive(_) => {
                 question.push(command.clone());
@@ -51,7 +58,8 @@ fn first_question(commands: &[Command]) -> Vec<Command> {
             Command::Push(count) => levels.extend((0..*count).map(|_| question.len())),
             Command::Pop(count) => {
                 for _ in 0..*count {
-                    question.truncate(levels.pop().unwrap_or(question.len()));
+                    let popped = question.split_off(levels.pop().unwrap_or(question.len()));
+                    question.extend(popped.into_iter().filter(|it| are_global && !matches!(it, Command::Assert(_))));
                 }
             }
             Command::CheckSat => break,
@@ -233,6 +241,13 @@ mod tests {
                     (get-model)(assert (= a 3))(check-sat)(exit)";
         let expected = "(set-logic QF_S)\n(declare-fun a () Int)\n(assert (= a 1))\n(assert (= a 2))\n(check-sat)\n";
         assert_eq!(normalised(text).as_deref(), Ok(expected));
+    }
+
+    #[test]
+    fn global_declarations_and_names_outlast_their_level() {
+        let text = "(set-option :global-declarations true)(push 1)(declare-const x Int)(assert (! (= x 1) :named n))(pop 1)\
+                    (assert (not n))(check-sat)";
+        assert_eq!(normalised(text).as_deref(), Ok("(declare-fun x () Int)\n(assert (not (= x 1)))\n(check-sat)\n"));
     }
 
     #[test]

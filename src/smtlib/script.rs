@@ -70,6 +70,13 @@ pub enum Command {
 }
 
 impl Command {
+    /// What the command sets `:global-declarations` to, if it sets that option: whether declarations outlast `pop`.
+    pub fn sets_global_declarations(&self) -> Option<bool> {
+        let Command::Other(text) = self else { return None };
+        let mut words = text.as_str().trim_matches(['(', ')']).split_ascii_whitespace();
+        (words.next()? == "set-option" && words.next()? == ":global-declarations").then(|| words.next() == Some("true"))
+    }
+
     /// The terms that the command holds, in order.
     pub fn terms(&self) -> Vec<TermId> {
         match self {

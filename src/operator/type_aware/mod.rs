@@ -210,13 +210,13 @@ impl<'a> Chain<'a> {
         true
     }
 
-    /// Sets the logic `ALL` if the script is outside that of the seed.
+    /// Sets the logic `ALL` if the script is outside that of the seed; `HO_ALL` where functions are values.
     fn settle_logic(&mut self) {
         if self.logic.is_some_and(|logic| logic.admits(&self.script).is_err()) {
             self.logic = None;
             for command in self.script.commands.iter_mut().chain(&mut self.seed) {
                 if let Command::SetLogic(name) = command {
-                    *name = Symbol::new("ALL");
+                    *name = Symbol::new(if name.as_str().starts_with("HO_") { "HO_ALL" } else { "ALL" });
                 }
             }
         }

@@ -142,6 +142,17 @@ fn a_mutant_outside_the_logic_of_its_seed_says_so() {
 }
 
 #[test]
+fn a_mutant_outside_a_higher_order_logic_stays_higher_order() {
+    let text = "(set-logic HO_UFLIA)(declare-fun plus (Int Int) Int)(declare-fun f () (-> Int Int))(declare-fun x () Int)\
+                (assert (< x (+ x x)))(assert (= f (plus 1)))(check-sat)";
+    let (seed, settings) = (seed(text), Settings::new(Way::Opfuzz));
+    let mut all = seed.one_step(&settings);
+    let mutants: Vec<Script> = (0..all.count()).filter_map(|number| all.mutant(number)).collect();
+    assert!(mutants.iter().any(|it| printed(it).starts_with("(set-logic HO_ALL)")));
+    assert!(mutants.iter().all(|it| parsed(&printed(it)) == *it));
+}
+
+#[test]
 fn a_mutant_outside_difference_logic_says_so() {
     let text = "(set-logic QF_IDL)(declare-fun x () Int)(declare-fun y () Int)(assert (< (- x y) 3))(check-sat)";
     let (seed, settings) = (seed(text), Settings::new(Way::Typefuzz));

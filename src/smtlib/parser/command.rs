@@ -113,10 +113,7 @@ impl Parser<'_> {
                 return Ok(command);
             }
             "set-option" => {
-                let mut words = self.text[inside..after].trim_end_matches(')').split_ascii_whitespace();
-                if words.next() == Some(":global-declarations") {
-                    self.global_declarations = words.next() == Some("true");
-                }
+                self.global_declarations = command.sets_global_declarations().unwrap_or(self.global_declarations);
                 return Ok(command);
             }
             _ if is_declaration(name) => {
