@@ -6,11 +6,10 @@ use serde::{Deserialize, Serialize};
 
 use super::counts::{LineCounts, LineSlot};
 use super::error::CoverageError;
-use super::map::CoverageMap;
 
 /// For each line the most that any run ever executed it, and so which lines and files are known.
 ///
-/// It knows of a [`CoverageMap`] only which file each slot belongs to, so that recorded counts can be scored again
+/// It knows of a [`CoverageMap`](super::CoverageMap) only which file each slot belongs to, so that recorded counts can be scored again
 /// without the build.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "ArchiveRecord", into = "ArchiveRecord")]
@@ -25,7 +24,7 @@ pub struct Archive {
 
 impl Archive {
     /// An empty archive. `file_of_slot` gives each slot's file index, as
-    /// [`CoverageMap::file_of_slot`] does.
+    /// [`CoverageMap::file_of_slot`](super::CoverageMap::file_of_slot) does.
     pub fn new(file_of_slot: Arc<[u32]>) -> Self {
         let files = file_of_slot.iter().max().map_or(0, |&last| last as usize + 1);
         Archive { maxima: vec![0; file_of_slot.len()], known_files: vec![false; files], covered: 0, file_of_slot }
@@ -78,15 +77,6 @@ impl Archive {
     pub fn iter(&self) -> impl Iterator<Item = (LineSlot, u64)> + '_ {
         let lines = (0..).zip(&self.maxima).filter(|(_, maximum)| **maximum > 0);
         lines.map(|(slot, &maximum)| (LineSlot::new(slot), maximum))
-    }
-
-    /// The rows of `coverage.csv`, ascending by file and line: file, line, maximum. Slots that `map` does not have are
-    /// left out.
-    pub fn rows<'a>(&'a self, map: &'a CoverageMap) -> impl Iterator<Item = (&'a str, u32, u64)> + 'a {
-        self.iter().filter(|(slot, _)| slot.index() < map.slots()).map(|(slot, maximum)| {
-            let (file, line) = map.location(slot);
-            (file, line, maximum)
-        })
     }
 
     /// The maxima in the compact encoding of [`LineCounts::encode`].
@@ -173,5 +163,26 @@ mod tests {
         let decoded = Archive::decode(&archive.encode(), [0, 0, 1, 4].into()).expect("own bytes");
         assert_eq!(decoded, archive);
         assert!(Archive::decode(&archive.encode(), [0].into()).is_err());
+    }
+
+    #[test]
+    fn lines_that_never_ran_are_not_listed() {
+        let mut archive = Archive::new([0, 0, 1].into());
+        archive.merge(&counts(&[(1, 2)]));
+        assert_eq!(archive.iter().collect::<Vec<_>>(), [(LineSlot::new(1), 2)]);
+    }
+
+    #[test]
+    fn a_record_that_contradicts_itself_or_claims_too_much_is_refused() {
+        let cases = [
+            (r#"{"files": [[0, 2], [1, 1]], "slots": [2], "maxima": [5]}"#, true),
+            (r#"{"files": [[0, 2], [1, 1]], "slots": [3], "maxima": [5]}"#, false),
+            (r#"{"files": [[0, 2], [1, 1]], "slots": [1, 2], "maxima": [5]}"#, false),
+            (r#"{"files": [[268435456, 1]], "slots": [], "maxima": []}"#, false),
+            (r#"{"files": [[0, 268435457]], "slots": [], "maxima": []}"#, false),
+        ];
+        for (text, sound) in cases {
+            assert_eq!(serde_json::from_str::<Archive>(text).is_ok(), sound, "{text}");
+        }
     }
 }

@@ -92,3 +92,44 @@ impl<'a> Parts<'a> {
         Ok(texts)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_was_saved_last_is_loaded() {
+        let folder = tempfile::tempdir().expect("a scratch folder");
+        let path = folder.path().join("new/a.map");
+        for plain in ["the first content", "the second"] {
+            save(plain.as_bytes(), &path).expect("a writable folder");
+            assert_eq!(load(&path).expect("a sound file").as_deref(), Some(plain.as_bytes()));
+        }
+    }
+
+    #[test]
+    fn a_missing_file_is_no_error_but_one_that_cannot_be_read_is() {
+        let folder = tempfile::tempdir().expect("a scratch folder");
+        let path = folder.path().join("a.map");
+        assert!(matches!(load(&path), Ok(None)));
+        fs::write(&path, "not compressed").expect("a file");
+        assert!(matches!(load(&path), Err(CoverageError::Io { action: "decompress", .. })));
+        assert!(matches!(load(&path.join("below")), Err(CoverageError::Io { action: "open", .. })));
+    }
+
+    #[test]
+    fn parts_are_taken_as_they_were_appended_and_only_whole() {
+        let (array, texts) = ([7, 0, u32::MAX], ["a.c", "", "src/b.h"]);
+        let mut bytes = Vec::new();
+        push_array(&mut bytes, &array);
+        push_texts(&mut bytes, texts.into_iter());
+        let mut parts = Parts(&bytes);
+        assert_eq!(parts.array().expect("an array"), array);
+        assert_eq!(parts.texts().expect("texts"), texts);
+        assert!(parts.0.is_empty());
+        for length in 0..bytes.len() {
+            let mut parts = Parts(&bytes[..length]);
+            assert!(parts.array().is_err() || parts.texts().is_err(), "the first {length} bytes");
+        }
+    }
+}

@@ -6,7 +6,7 @@
 
 use std::cell::RefCell;
 use std::fs::File;
-use std::os::fd::{AsFd, AsRawFd, BorrowedFd, OwnedFd, RawFd};
+use std::os::fd::{AsFd, BorrowedFd, OwnedFd, RawFd};
 use std::os::unix::fs::FileExt;
 use std::sync::Arc;
 
@@ -35,7 +35,7 @@ const IMAGE_LIMIT: u64 = 1 << 31;
 /// A shared memory object for the counters of one run of a solver.
 ///
 /// Give [`CounterChannel::fd`] to the process as an inherited descriptor, with
-/// [`CounterChannel::environment`] in its environment; when it has ended, [`CounterChannel::collect`]. A limit on file
+/// [`CounterChannel::environment_for`] in its environment; when it has ended, [`CounterChannel::collect`]. A limit on file
 /// sizes must leave room for the object: the program's `.bss` and, in the first run, 24 bytes per function.
 #[derive(Debug)]
 pub struct CounterChannel {
@@ -83,11 +83,6 @@ impl CounterChannel {
     /// [`CoverageError::Channel`] when there are no descriptors left.
     pub fn inheritable(&self) -> Result<OwnedFd, CoverageError> {
         self.object.as_fd().try_clone_to_owned().map_err(CoverageError::Channel)
-    }
-
-    /// The environment variable for a process in which the descriptor keeps its number.
-    pub fn environment(&self) -> (&'static str, String) {
-        self.environment_for(self.object.as_raw_fd())
     }
 
     /// The environment variable for a process in which the descriptor has the number `inherited`.
@@ -249,4 +244,58 @@ const NOWHERE: u32 = u32::MAX;
 
 thread_local! {
     static WORKSPACE: RefCell<Workspace> = RefCell::default();
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A channel as a program left it, with these numbers in the header.
+    fn channel(magic: u64, state: u64, problems: u64, [image_offset, image_length]: [u64; 2]) -> CounterChannel {
+        let object = File::from(memfd_create(c"counters", MFdFlags::MFD_CLOEXEC).expect("shared memory"));
+        let numbers: [u64; HEADER_NUMBERS] = [magic, 0, state, problems, 0, image_offset, image_length, 0, 0, 0];
+        object.write_all_at(numbers.map(u64::to_le_bytes).as_flattened(), 0).expect("a header");
+        CounterChannel { object }
+    }
+
+    /// States and problems are those of `gcov-tools/shared_counters.h`.
+    #[test]
+    fn a_program_that_shares_no_counters_is_told_why() {
+        let cases = [
+            (0, 0, "never took the shared memory up"),
+            (0, 16, "no translation unit with coverage"),
+            (1, 0, "before its translation units had registered"),
+            (REGISTERED, 1, "in a shared library"),
+            (REGISTERED, 2, "more translation units than"),
+            (REGISTERED, 4, "not compiled by GCC 12"),
+            (REGISTERED, 8, "could not be written"),
+        ];
+        for (state, problems, why) in cases {
+            let error = channel(MAGIC, state, problems, [0, 0]).header().err();
+            assert!(matches!(error, Some(CoverageError::NotShared(told)) if told.contains(why)), "{why}: {error:?}");
+        }
+    }
+
+    #[test]
+    fn a_header_that_was_overwritten_is_damage() {
+        assert!(channel(MAGIC, REGISTERED, 0, [0, IMAGE_LIMIT]).header().is_ok());
+        for (magic, state, length) in [(0, REGISTERED, 8), (MAGIC, 3, 8), (MAGIC, REGISTERED, IMAGE_LIMIT + 1)] {
+            let error = channel(magic, state, 0, [0, length]).header().err();
+            assert!(matches!(error, Some(CoverageError::Damaged(_))), "{magic} {state} {length}: {error:?}");
+        }
+    }
+
+    #[test]
+    fn extents_bridge_small_holes_and_leave_out_large_ones_and_all_beyond_the_image() {
+        /// More than a page of any system, even a huge one.
+        const FAR: u64 = 1 << 23;
+        let channel = channel(MAGIC, REGISTERED, 0, [FAR, 2 * FAR]);
+        for in_image in [0, FAR, FAR + GAP / 2, 3 * FAR] {
+            channel.object.write_all_at(&[1], FAR + in_image).expect("a counter");
+        }
+        let extents = channel.extents(&channel.header().expect("a sound header")).expect("extents");
+        assert_eq!(extents.iter().map(|&(start, _)| start).collect::<Vec<_>>(), [0, FAR]);
+        assert!((1..FAR).contains(&extents[0].1), "{extents:?}");
+        assert!(FAR + GAP / 2 < extents[1].1 && extents[1].1 < 2 * FAR, "{extents:?}");
+    }
 }

@@ -136,7 +136,7 @@ impl Compiled {
     /// Whether every index is in range, so that [`Compiled::evaluate`] cannot go wrong. A map that was read from a
     /// cache file is checked once.
     pub(crate) fn check(&self) -> Result<(), CoverageError> {
-        let functions = self.functions();
+        let functions = self.counter_start.len().checked_sub(1).ok_or(CoverageError::Damaged("coverage map"))?;
         let ascends = |starts: &[u32], end: usize| {
             starts.first() == Some(&0) && starts.last().is_some_and(|&last| last as usize == end) && starts.is_sorted()
         };
@@ -240,5 +240,28 @@ mod tests {
         compiled.check().expect("sound");
         compiled.loops[1] = 50;
         assert!(compiled.check().is_err());
+    }
+
+    #[test]
+    fn every_function_is_checked_for_indices_out_of_range() {
+        let mut sound = Compiled { slots: 2, ..Compiled::new() };
+        for _ in 0..2 {
+            sound.push_row(1, &vec![(0, 1)]);
+            sound.push_loop(1, &[2, 3], &[(2, 3, vec![(0, 1)]), (3, 2, vec![(0, 1)])]);
+            sound.finish_function(1);
+        }
+        sound.check().expect("sound");
+        let is_refused = |damage: fn(&mut Compiled)| {
+            let mut damaged = sound.clone();
+            damage(&mut damaged);
+            damaged.check().is_err()
+        };
+        assert!(is_refused(|compiled| compiled.rows[3] = 2), "a slot beyond the last");
+        assert!(is_refused(|compiled| compiled.rows[4] = 2), "more terms than the row has");
+        assert!(is_refused(|compiled| compiled.counter_start.clear()), "no starts at all");
+        assert!(is_refused(|compiled| compiled.rows.push(0)), "rows behind the last function");
+        assert!(is_refused(|compiled| compiled.row_start[0] = 3), "rows before the first function");
+        assert!(is_refused(|compiled| compiled.row_start[1] = 7), "starts that do not ascend");
+        assert!(is_refused(|compiled| compiled.loops[7] = 50), "more terms than the arc has");
     }
 }

@@ -39,3 +39,14 @@ impl Counters {
         self.values.iter().map(|&value| u128::from(value)).sum()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn functions_are_counted_and_counters_summed_without_overflow() {
+        let counters = Counters { fingerprint: 0, functions: vec![3, 5], values: vec![u64::MAX, 0, 1] };
+        assert_eq!((counters.functions(), counters.total()), (2, 1 << 64));
+    }
+}

@@ -193,4 +193,24 @@ mod tests {
         assert_eq!(counts.total(), 8);
         assert_eq!(counts.get(LineSlot(3)), 0);
     }
+
+    #[test]
+    fn descending_pairs_are_sorted_and_zeros_alone_are_no_lines() {
+        let counts: LineCounts = [(LineSlot(5), 1), (LineSlot(2), 3)].into_iter().collect();
+        assert_eq!(counts.iter().collect::<Vec<_>>(), [(LineSlot(2), 3), (LineSlot(5), 1)]);
+        let none: LineCounts = [(LineSlot(5), 0), (LineSlot(2), 0)].into_iter().collect();
+        assert!(none.is_empty() && !counts.is_empty());
+    }
+
+    #[test]
+    fn a_record_that_no_run_can_have_is_refused() {
+        // The number of lines, and for each the distance from the last and the count.
+        let decode = |plain: &[u8]| LineCounts::decode(&compress(plain));
+        assert_eq!(decode(&[2, 0, 1, 1, 1]).expect("sound").len(), 2);
+        assert!(decode(&[2, 0, 1, 1, 0]).is_err(), "a line that did not run");
+        assert!(decode(&[2, 0, 1, 0, 1]).is_err(), "a line twice");
+        let with_tenth_digit = |digit: u8| decode(&[&[1, 0][..], &[0xff; 9], &[digit]].concat());
+        assert_eq!(with_tenth_digit(1).expect("sound").get(LineSlot(0)), u64::MAX);
+        assert!(with_tenth_digit(2).is_err(), "a count of 65 bits");
+    }
 }

@@ -190,4 +190,13 @@ mod tests {
             assert!(matches!(one.beyond(&other), Err(CoverageError::OtherBuild)));
         }
     }
+
+    #[test]
+    fn a_bit_behind_the_last_branch_is_damage() {
+        let mut plain = decompress(&Covered::nothing(1, [0, 0, 3]).encode()).expect("own bytes");
+        for (last, sound) in [(0b100, true), (0b1000, false), (0b1000_0000, false)] {
+            *plain.last_mut().expect("the byte of the branches") = last;
+            assert_eq!(Covered::decode(&compress(&plain)).is_ok(), sound, "{last:#b}");
+        }
+    }
 }

@@ -161,4 +161,16 @@ mod tests {
         assert!(!is_cyclic(&[(2, 3), (2, 4), (3, 4)]));
         assert!(!is_cyclic(&[]));
     }
+
+    #[test]
+    fn a_cycle_is_found_from_its_lowest_block_only() {
+        assert_eq!([2, 3].map(|start| rounds(&[start], &mut [arc(2, 3, 5), arc(3, 2, 5)])), [5, 0]);
+    }
+
+    #[test]
+    fn a_block_that_led_nowhere_is_searched_again_once_its_way_is_free() {
+        // 4 is a dead end behind 2 → 3. Then once each: 2 → 3 → 5 → 2, 2 → 4 → 3 → 5 → 2, and 3 → 4 → 3.
+        let mut arcs = [arc(2, 3, 1), arc(2, 4, 1), arc(3, 4, 1), arc(3, 5, 2), arc(4, 3, 2), arc(5, 2, 2)];
+        assert_eq!(rounds(&[2, 3, 4, 5], &mut arcs), 3);
+    }
 }

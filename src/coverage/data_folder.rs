@@ -96,3 +96,20 @@ pub fn write_data_folder(
     }
     Ok(())
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::coverage::map::tests::{run, two_units};
+
+    #[test]
+    fn the_counts_of_several_runs_add_up() {
+        let (notes, map) = two_units();
+        let data = tempfile::tempdir().expect("a scratch folder");
+        for (name, values) in [("first", [1, 2, 3, 4]), ("second", [10, 20, 30, 40])] {
+            let counters = run(&map, &[0, 1], &values);
+            write_data_folder(&counters, &map, notes.path(), &data.path().join(name)).expect("writable");
+        }
+        assert_eq!(read_data_folder(data.path(), &map).expect("data files"), run(&map, &[0, 1], &[11, 22, 33, 44]));
+    }
+}

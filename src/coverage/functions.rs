@@ -93,3 +93,17 @@ pub(super) fn shown(map: &CoverageMap, working_folder: &str, name: &str) -> Stri
     let full = absolute(working_folder, name);
     full.strip_prefix(map.root()).map(str::to_owned).unwrap_or(full)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::coverage::map::tests::two_units;
+
+    #[test]
+    fn the_table_has_the_functions_of_the_notes() {
+        let (notes, map) = two_units();
+        let table = FunctionTable::read(notes.path(), &map).expect("the map's notes");
+        assert_eq!(table.get(1), Some(&SourceFunction { name: "fun".to_owned(), file: "b.c".to_owned(), line: 10 }));
+        assert!(!table.is_empty() && FunctionTable::default().is_empty());
+    }
+}

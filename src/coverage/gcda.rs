@@ -145,4 +145,12 @@ mod tests {
             drop(read(&file(&words), Path::new("x.gcda")));
         }
     }
+
+    #[test]
+    fn a_function_kept_in_another_unit_gives_no_counters_to_the_one_before_it() {
+        let own = [TAG_FUNCTION, 12, 4, 5, 6, TAG_ARC_COUNTERS, 8, 9, 0];
+        let elsewhere = [TAG_FUNCTION, 0, TAG_ARC_COUNTERS, 8, 7, 0];
+        let data = read(&file(&[&own[..], &elsewhere].concat()), Path::new("x.gcda")).expect("sound");
+        assert_eq!(data.functions, [FunctionData { ident: 4, line_checksum: 5, graph_checksum: 6, counters: vec![9] }]);
+    }
 }

@@ -355,4 +355,13 @@ mod tests {
             drop(read(&bytes, Path::new("x.gcno")));
         }
     }
+
+    #[test]
+    fn functions_can_be_read_without_their_graphs_and_a_nameless_source_is_unknown() {
+        let bytes = [header(), words(&[TAG_FUNCTION, 36, 1, 2, 3, 0, 0, 0, 5, 0, 9, TAG_BLOCKS, 4, 3])].concat();
+        let notes = read_functions(&bytes, Path::new("x.gcno")).expect("sound");
+        assert_eq!(notes.sources, ["<unknown>"]);
+        assert_eq!((notes.functions[0].start_line, notes.functions[0].blocks), (5, 0));
+        assert_eq!(read(&bytes, Path::new("x.gcno")).expect("sound").functions[0].blocks, 3);
+    }
 }

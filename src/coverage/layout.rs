@@ -111,3 +111,57 @@ pub(crate) fn read(table: &[u8], image: u64, map: &CoverageMap) -> Result<Layout
     }
     Ok(Layout { places })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::coverage::map::tests::{IDENTITY, STAMP, two_units};
+
+    /// The table of a program that keeps the counters of each unit's only function from this byte on.
+    fn table(starts: &[(&str, u64)]) -> Vec<u8> {
+        let mut bytes = Vec::new();
+        for (unit, start) in starts {
+            let name = format!("/build/{unit}.gcda");
+            bytes.extend([STAMP, 0, name.len() as u32, 1].into_iter().flat_map(u32::to_le_bytes));
+            bytes.extend(name.bytes());
+            bytes.extend(IDENTITY.into_iter().flat_map(u32::to_le_bytes));
+            bytes.extend(start.to_le_bytes());
+        }
+        bytes
+    }
+
+    #[test]
+    fn units_of_one_stamp_are_told_apart_by_name_and_may_fill_the_image() {
+        let (_notes, map) = two_units();
+        let layout = read(&table(&[("one", 16), ("two", 0)]), 32, &map).expect("sound");
+        assert_eq!(
+            layout.places,
+            [Place { start: 0, end: 16, function: 1 }, Place { start: 16, end: 32, function: 0 }]
+        );
+    }
+
+    #[test]
+    fn places_that_cannot_be_are_refused() {
+        let (_notes, map) = two_units();
+        for (what, bytes) in [
+            ("beyond the image", table(&[("one", 24)])),
+            ("not aligned", table(&[("one", 4)])),
+            ("one function in two places", table(&[("one", 0), ("one", 16)])),
+            ("overlapping", table(&[("one", 0), ("two", 8)])),
+        ] {
+            assert!(matches!(read(&bytes, 32, &map), Err(CoverageError::Damaged(_))), "{what}");
+        }
+    }
+
+    #[test]
+    fn a_function_with_another_checksum_or_number_of_counters_is_foreign() {
+        let (_notes, map) = two_units();
+        let unit = &map.units()[1];
+        assert_eq!(find_function(&map, unit, IDENTITY).expect("the same"), Some(1));
+        for changed in 1..4 {
+            let mut other = IDENTITY;
+            other[changed] += 1;
+            assert!(matches!(find_function(&map, unit, other), Err(CoverageError::Foreign { .. })), "{other:?}");
+        }
+    }
+}

@@ -178,3 +178,21 @@ fn line_loop(solved: &Solved<'_>, blocks: &[u32], source: u32, line: u32) -> Opt
     let arcs = inner.iter().zip(ends).map(|(&arc, (from, to))| (from, to, solved.arcs[arc as usize].clone())).collect();
     Some(LineLoop { source, line, blocks: blocks.to_vec(), arcs })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::coverage::gcno::Arc;
+
+    #[test]
+    fn functions_without_counters_and_those_of_the_compiler_are_not_counted() {
+        let function = |artificial, on_tree| {
+            let arcs = vec![Arc { from: 0, to: 1, on_tree, fake: false }];
+            Function { artificial, blocks: 2, arcs, ..Function::default() }
+        };
+        let functions = vec![function(false, true), function(false, false), function(true, false)];
+        let sources = vec!["a.c".to_owned()];
+        let notes = Notes { stamp: 0, checksum: 0, working_folder: String::new(), sources, functions };
+        assert_eq!(counted_functions(&notes).iter().map(|(index, _)| *index).collect::<Vec<_>>(), [1]);
+    }
+}

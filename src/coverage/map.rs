@@ -226,3 +226,6 @@ impl CoverageMap {
         layout
     }
 }
+
+#[cfg(test)]
+pub(super) mod tests;

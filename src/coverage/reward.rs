@@ -120,4 +120,10 @@ mod tests {
         assert_eq!(exact, 1000 + 200 * u128::from(u64::MAX));
         assert!(reward(&run, &archive(&[]), Mode::Prose).is_finite());
     }
+
+    #[test]
+    fn a_small_reward_is_not_rounded() {
+        let run = counts(&[(0, 2)]);
+        assert_eq!([Mode::Prose, Mode::Printed].map(|mode| reward(&run, &archive(&[]), mode)), [1200.0, 1000.0]);
+    }
 }

@@ -118,10 +118,26 @@ impl<'a> CumulativeCoverage<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::coverage::map::tests::{run, two_units};
 
     #[test]
     fn shares_are_printed_in_per_cent_and_absolutely() {
         assert_eq!(Share { covered: 1, total: 8 }.to_string(), "12.5 % (1 of 8)");
         assert_eq!(Share::default().to_string(), "0.0 % (0 of 0)");
+    }
+
+    #[test]
+    fn the_runs_of_another_set_are_added() {
+        let (notes, map) = two_units();
+        let flow = FlowMap::load_or_build(notes.path(), notes.path(), &map).expect("sound notes");
+        let [mut one, other] = [run(&map, &[0], &[1, 0]), run(&map, &[1], &[0, 1])].map(|counters| {
+            let mut coverage = CumulativeCoverage::new(&map, &flow);
+            coverage.add(&counters);
+            coverage
+        });
+        one.merge(&other);
+        let CoverageTotals { lines, functions, branches } = one.totals();
+        assert_eq!([lines, functions, branches].map(|share| (share.covered, share.total)), [(5, 6), (2, 2), (2, 4)]);
+        assert!(matches!(one.add_covered(&Covered::nothing(1, [1, 1, 1])), Err(CoverageError::OtherBuild)));
     }
 }

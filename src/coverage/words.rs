@@ -106,4 +106,12 @@ mod tests {
         assert_eq!(words.string(), Ok(Some("ab".to_owned())));
         assert_eq!(words.word(), Err(Malformed { reason: "the file ends too early", offset: 7 }));
     }
+
+    #[test]
+    fn a_stamp_with_one_wrong_character_tells_no_version() {
+        for stamp in [*b"b22*", *b"Bx2*", *b"B2x*"] {
+            let version = compiler_version(u32::from_be_bytes(stamp));
+            assert!(version.contains("unknown version stamp"), "{version}");
+        }
+    }
 }

@@ -187,6 +187,7 @@ fn bound_names(head: Head, entry: Symbol) -> Vec<Symbol> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::smtlib::parser::{ParseOptions, parse};
     use crate::smtlib::script::Command;
     use crate::smtlib::sort::Sort;
     use crate::smtlib::term::Parts;
@@ -297,5 +298,27 @@ mod tests {
             term = apply(&mut terms, "f", &[term]);
         }
         assert_eq!(of(&terms, &[term]), 1 + 200_000 * 200_001 / 2);
+    }
+
+    #[test]
+    fn annotations_and_names_cost_nothing_and_a_name_ends_with_its_scope() {
+        let cost = |assertions: &str| {
+            let list = "(declare-datatypes ((List 0)) (((nil) (cons (head Int) (tail List)))))";
+            let text = format!("{list} (declare-const l List) (declare-const n Int) {assertions}");
+            complexity(&parse(&text, "test", &ParseOptions::default()).expect("a sound script"))
+        };
+        for (written, plain) in [
+            ("(assert (not (! (> n 0) :named positive)))", "(assert (not (> n 0)))"),
+            (
+                "(assert (let ((x n)) (> x 0))) (assert (let ((x (+ n n))) (> x 0)))",
+                "(assert (> n 0)) (assert (> (+ n n) 0))",
+            ),
+            (
+                "(assert (let ((x (+ n n))) (match l (((cons x rest) (> x 0)) (nil true)))))",
+                "(assert (match l (((cons x rest) (> x 0)) (nil true))))",
+            ),
+        ] {
+            assert_eq!(cost(written), cost(plain), "{written}");
+        }
     }
 }

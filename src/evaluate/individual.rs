@@ -197,4 +197,18 @@ mod tests {
         let text = serde_json::to_string(&origin).unwrap_or_default();
         assert_eq!(serde_json::from_str::<Origin>(&text).ok(), Some(origin));
     }
+
+    #[test]
+    fn numbers_and_origins_are_written_as_the_tables_have_them() {
+        assert_eq!(format!("{0} {0:04}", IndividualId(17)), "17 0017");
+        for (origin, label) in [
+            (Origin::Seed("a.smt2".into()), "seed"),
+            (Origin::Generated, "generated"),
+            (Origin::Crossover, "crossover"),
+            (Origin::Mutation, "mutation"),
+            (Origin::CrossoverMutation, "crossover+mutation"),
+        ] {
+            assert_eq!(origin.label(), label);
+        }
+    }
 }

@@ -16,3 +16,6 @@ pub use batch::evaluate_batch;
 pub use evaluator::{Evaluate, EvaluateError, Evaluator, GLANCE, time};
 pub use instrumented::Instrumented;
 pub use observed::{Answered, Counted, Fusion, Observe, Observed};
+
+#[cfg(test)]
+mod tests;

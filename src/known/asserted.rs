@@ -191,4 +191,10 @@ mod tests {
         );
         assert!(error("(define-fun f ((s String)) String (! (str.++ s s) :assertions))").contains("predicate"));
     }
+
+    #[test]
+    fn an_assertion_with_a_name_is_asserted_all_the_same() {
+        let named = script("(assert (! (str.contains a \"a\") :named one))(assert (> (str.to_int a) 5))");
+        assert!(pattern(BOTH).occurs(&named));
+    }
 }

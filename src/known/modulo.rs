@@ -59,6 +59,8 @@ pub fn neutralised<'p>(
 
 #[cfg(test)]
 mod tests {
+    use std::sync::atomic::{AtomicBool, Ordering};
+
     use super::*;
     use crate::known::read;
     use crate::smtlib::dialect::Dialect;
@@ -94,5 +96,46 @@ mod tests {
         let counts: Vec<_> = replaced.iter().map(|(pattern, count)| (pattern.name.as_str(), *count)).collect();
         assert_eq!(counts, [("at", 2), ("long", 1)]);
         assert!(neutralised(&without, &known, Numbers::Same).is_none());
+    }
+
+    #[test]
+    fn a_pattern_that_occurs_again_once_another_is_gone_is_counted_in_all() {
+        // The second index has no variable until one stands for the comparison.
+        let text = "(declare-const a String)(declare-const i Int)\
+            (assert (= (str.at a i) (str.at a (ite (< 9 (str.len \"x\")) 1 2))))(check-sat)";
+        let script = parse(text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a sound script");
+        let known = read(KNOWN, "known").expect("patterns");
+        let (_, replaced) = neutralised(&script, &known, Numbers::Same).expect("both occur");
+        let counts: Vec<_> = replaced.iter().map(|(pattern, count)| (pattern.name.as_str(), *count)).collect();
+        assert_eq!(counts, [("at", 2), ("long", 1)]);
+    }
+
+    /// Provisional until it is distrusted.
+    #[derive(Debug, Default)]
+    struct Hasty {
+        is_distrusted: AtomicBool,
+    }
+
+    impl Property for Hasty {
+        fn judge(&self, _: &Script, _: Rigour, _: &Interrupt) -> Result<Judgement, OracleError> {
+            Ok(Judgement::Holds)
+        }
+
+        fn is_provisional(&self) -> bool {
+            !self.is_distrusted.load(Ordering::Relaxed)
+        }
+
+        fn distrust(&self) {
+            self.is_distrusted.store(true, Ordering::Relaxed);
+        }
+    }
+
+    #[test]
+    fn it_is_as_provisional_as_its_property_and_passes_distrust_on() {
+        let hasty = Hasty::default();
+        let modulo = Modulo { property: &hasty, known: &[] };
+        assert!(modulo.is_provisional());
+        modulo.distrust();
+        assert!(!modulo.is_provisional());
     }
 }

@@ -327,4 +327,10 @@ mod tests {
         assert!(error("(check-sat)").contains("holds no pattern"));
         assert!(error("(define-fun f () String (nosuch))").contains("my.smt2:1:"));
     }
+
+    #[test]
+    fn it_occurs_in_what_is_asked_for_and_not_in_a_definition() {
+        assert!(pattern(SUBSTR).occurs(&script("(check-sat)(get-value ((str.substr a b 1)))")));
+        assert!(!pattern(SUBSTR).occurs(&script("(define-fun unused () String (str.substr a b 1))")));
+    }
 }

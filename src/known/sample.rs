@@ -161,3 +161,41 @@ impl Variables {
         term
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::known::text::read_one as pattern;
+    use crate::random::rng_for;
+
+    /// Fresh scripts about strings for a pattern, those that can be made of 40.
+    fn scripts(text: &str) -> Vec<Script> {
+        let (sampler, pattern) = (Sampler::new(&Fragment::standard()), pattern(text));
+        (0..40).filter_map(|slot| sampler.script(&pattern, &mut rng_for(1, 0, slot))).collect()
+    }
+
+    #[test]
+    fn what_is_no_predicate_stands_in_one_at_times_beside_a_variable() {
+        let closed = "(define-fun f ((n Int)) String (str.from_int (! n :literal)))";
+        let (made, wanted) = (scripts(closed), pattern(closed));
+        for script in &made {
+            assert!(wanted.occurs(script));
+            assert!(script.assertions().all(|root| script.terms.sort(root) == Sort::BOOL));
+        }
+        assert!(made.iter().any(|script| script.declarations().next().is_some()));
+    }
+
+    #[test]
+    fn no_variable_stands_for_a_regular_expression() {
+        let made = scripts("(define-fun f ((s String) (r RegLan)) Bool (str.in_re s r))");
+        assert_eq!(made.len(), 40);
+        assert!(made.iter().flat_map(Script::declarations).all(|declared| declared.sort != Sort::REGLAN));
+    }
+
+    #[test]
+    fn there_is_no_script_where_a_place_needs_a_literal_that_the_logic_lacks() {
+        let less = |first: &str| format!("(define-fun f ((x (_ BitVec 8)) (y (_ BitVec 8))) Bool (bvult {first} y))");
+        assert_eq!(scripts(&less("x")).len(), 40);
+        assert!(scripts(&less("(! x :literal)")).is_empty());
+    }
+}

@@ -162,3 +162,19 @@ fn pattern(definition: &Definition, terms: &Terms, file: &str) -> Result<Pattern
     }
     Ok(Pattern { name: definition.name, places, terms: own, root, wider, asserted })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_section_of_a_report_shows_the_pattern_and_counts_its_scripts() {
+        for (slow, tried, counted) in [(1, 1, "1 of 1 fresh script"), (10, 13, "10 of 13 fresh scripts")] {
+            let expected = format!(
+                "\n## What is slow\n\n```smt2\n(pattern)\n```\n\
+                 The target is slow on {counted} with it, and quick on the reduced instance without it"
+            );
+            assert_eq!(section("(pattern)\n", slow, tried), expected);
+        }
+    }
+}

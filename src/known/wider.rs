@@ -90,4 +90,11 @@ mod tests {
         assert!(widened(&literal, 1).is_none());
         assert!(widened(&pattern("(define-fun f ((s String)) String (str.at s 1))"), 1).is_none());
     }
+
+    #[test]
+    fn the_bits_that_are_extracted_are_the_same_at_every_width() {
+        let low = pattern("(define-fun low ((x (_ BitVec 8))) (_ BitVec 4) (! ((_ extract 3 0) x) :or-wider))");
+        assert!(low.occurs(&script(20, "(= w ((_ extract 3 0) v))")));
+        assert!(!low.occurs(&script(20, "(= w ((_ extract 4 1) v))")));
+    }
 }

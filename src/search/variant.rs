@@ -272,4 +272,31 @@ mod tests {
         }
         assert!("fast".parse::<Variant>().unwrap_err().to_string().contains("default-crowding"));
     }
+
+    #[test]
+    fn the_control_and_our_own_variants_search_in_their_own_ways() {
+        for (variant, strategy, coverage, immigrants) in [
+            (Variant::Random, Strategy::Random, Some(CoverageObjective::Reward), 0.0),
+            (Variant::Swarm, Strategy::Nsga2, Some(CoverageObjective::Rarity), 0.25),
+            (Variant::Diverse, Strategy::Elites, None, 0.75),
+        ] {
+            assert_eq!(variant.strategy(), strategy, "{variant}");
+            assert_eq!(variant.coverage_objective(), coverage, "{variant}");
+            assert_eq!(variant.immigrants(), immigrants, "{variant}");
+        }
+        for variant in [Variant::Swarm, Variant::Diverse] {
+            assert!(variant.saturates() && variant.uses_transformers() && variant.uses_swarm(), "{variant}");
+        }
+    }
+
+    #[test]
+    fn only_the_elites_give_a_script_up_early() {
+        let frugal: Vec<_> = Variant::ALL.into_iter().filter(|variant| variant.is_frugal()).collect();
+        assert_eq!(frugal, [Variant::Diverse]);
+    }
+
+    #[test]
+    fn a_variant_is_shown_by_its_name_in_the_width_that_is_asked_for() {
+        assert_eq!(format!("{0}|{0:>11}", Variant::OnlyTime), "only-time|  only-time");
+    }
 }

@@ -179,4 +179,28 @@ mod tests {
         // The binding's own name is bound anew, so that its term means something else inside.
         assert_eq!(shown("(let ((a true)) (let ((a (and a (< x y)))) a))"), ["a false"]);
     }
+
+    #[test]
+    fn a_true_implication_has_one_reason_and_an_equivalence_has_both_sides() {
+        assert_eq!(shown("(=> (< x y) (= x 8))"), ["(< x y) false"]);
+        assert_eq!(shown("(=> (< y x) (= x 7))"), ["(= x 7) true"]);
+        assert_eq!(shown("(= (< y x) (< x y))"), ["(< y x) true", "(< x y) false"]);
+    }
+
+    #[test]
+    fn after_a_let_a_name_means_what_it_meant_before() {
+        assert_eq!(shown("(let ((a 1)) (and (let ((a 2)) (= a 2)) (< a 2)))"), ["(= a 2) true", "(< a 2) true"]);
+        assert_eq!(shown("(let ((p (< y x))) (and (let ((p (< x 9))) p) p))"), ["(< x 9) true", "(< y x) true"]);
+    }
+
+    #[test]
+    fn a_term_that_is_no_formula_is_not_taken_apart() {
+        for (term, expected) in [("(ite true 1 2)", "(ite true 1 2)"), ("(let ((a (+ 1 2))) a)", "a")] {
+            let script = parse(&format!("(assert (< {term} 0))"), "test", &ParseOptions::default()).unwrap();
+            let number = script.terms.arguments(script.assertions().next().unwrap())[0];
+            let found = evidence(&mut Evaluator::new(&script, &Interpretation::new()), number, 10);
+            let show = |each: &Evidence| print_term(&script.terms, each.term, Dialect::SmtLib26).unwrap();
+            assert_eq!(found.iter().map(show).collect::<Vec<_>>(), [expected]);
+        }
+    }
 }

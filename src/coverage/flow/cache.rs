@@ -67,3 +67,32 @@ fn decode(plain: &[u8], map: &CoverageMap) -> Result<FlowMap, CoverageError> {
     }
     Ok(FlowMap { fingerprint: map.fingerprint(), branch_start, number_of_function, functions, compiled })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::coverage::map::tests::two_units;
+
+    #[test]
+    fn a_saved_table_is_loaded_if_it_fits_the_map() {
+        let (folder, map) = two_units();
+        let sound = FlowMap::load_or_build(folder.path(), folder.path(), &map).expect("sound notes");
+        let path = folder.path().join("a.map");
+        let survives = |change: fn(&mut FlowMap)| {
+            let mut flow = sound.clone();
+            change(&mut flow);
+            save(&flow, &path).expect("writable");
+            load(&path, &map).is_ok_and(|loaded| loaded == Some(flow))
+        };
+        let is_refused = |damage: fn(&mut FlowMap)| !survives(damage) && load(&path, &map).is_err();
+        assert!(survives(|_| {}));
+        assert!(survives(|flow| flow.number_of_function[0] = ELSEWHERE));
+        assert!(is_refused(|flow| flow.fingerprint += 1), "of another map");
+        assert!(is_refused(|flow| flow.branch_start.push(4)), "a line too many");
+        assert!(is_refused(|flow| flow.branch_start[1] = 3), "starts that do not ascend");
+        assert!(is_refused(|flow| flow.number_of_function.push(0)), "a function too many");
+        assert!(is_refused(|flow| flow.number_of_function[0] = 2), "a number beyond the last");
+        assert!(is_refused(|flow| flow.compiled.finish_function(1)), "rows without a function");
+        assert!(is_refused(|flow| flow.compiled.counter_start[1] = 1), "other numbers of counters");
+    }
+}

@@ -236,3 +236,22 @@ fn append(map: &mut CoverageMap, unit: CompiledUnit, rank: &[u32], slots: &SlotN
     let functions = start..map.functions.len() as u32;
     map.units.push(Unit { identity: unit.identity, path: unit.relative, functions });
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::coverage::map::tests::two_units;
+
+    /// Recorded counts carry the fingerprint, so it changes with [`MAP_VERSION`] only.
+    #[test]
+    fn the_fingerprint_is_a_lasting_name_of_the_filter_and_the_notes() {
+        // The first eight bytes of the SHA-256 of the bytes 1, 0, 0, 0 (the version) and 0 or 1 (the filter).
+        assert_eq!(fingerprint(&[], SourceFilter::Own), 0x957b_88b1_2730_e646);
+        assert_eq!(fingerprint(&[], SourceFilter::All), 0xa1cb_2047_0d89_874f);
+        let (folder, _) = two_units();
+        let mut notes = list(folder.path()).expect("notes");
+        let before = fingerprint(&notes, SourceFilter::Own);
+        notes[1].identity.stamp += 1;
+        assert_ne!(fingerprint(&notes, SourceFilter::Own), before);
+    }
+}

@@ -98,3 +98,37 @@ fn decode(plain: &[u8], fingerprint: u64) -> Result<CoverageMap, CoverageError> 
     let layouts = std::sync::Mutex::default();
     Ok(CoverageMap { fingerprint, root, files, file_of_slot, line_of_slot, units, functions, compiled, layouts })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::coverage::map::tests::two_units;
+
+    #[test]
+    fn a_saved_map_is_loaded_under_its_own_fingerprint_only() {
+        let (folder, map) = two_units();
+        let path = folder.path().join("a.map");
+        save(&map, &path).expect("writable");
+        let loaded = load(&path, map.fingerprint).expect("sound").expect("it is there");
+        assert_eq!(format!("{loaded:?}"), format!("{map:?}"));
+        assert!(load(&path, map.fingerprint + 1).is_err());
+    }
+
+    #[test]
+    fn a_map_whose_parts_do_not_fit_together_is_refused() {
+        let (_notes, sound) = two_units();
+        let (bytes, fingerprint) = (encode(&sound), sound.fingerprint);
+        let is_refused = |damage: fn(&mut CoverageMap)| {
+            let mut damaged = decode(&bytes, fingerprint).expect("sound");
+            damage(&mut damaged);
+            decode(&encode(&damaged), fingerprint).is_err()
+        };
+        assert!(is_refused(|map| map.line_of_slot.push(13)), "a line without a file");
+        assert!(is_refused(|map| map.files.truncate(1)), "a file without a name");
+        assert!(is_refused(|map| map.compiled.finish_function(1)), "rows without a function");
+        assert!(is_refused(|map| map.units.truncate(1)), "a function without a unit");
+        assert!(is_refused(|map| map.units[0].functions.end = 3), "a unit that ends before it starts");
+        assert!(decode(&[&bytes[..], &[0]].concat(), fingerprint).is_err(), "a byte too many");
+        assert!(decode(&[&[0][..], &bytes[1..]].concat(), fingerprint).is_err(), "another magic word");
+    }
+}

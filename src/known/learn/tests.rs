@@ -3,6 +3,8 @@ use crate::known::text::read_one as pattern;
 use crate::random::rng_for;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::parser::{ParseOptions, parse};
+use crate::smtlib::script::Command;
+use crate::smtlib::sort::Sort;
 
 fn script(assertions: &str) -> Script {
     let text = format!("(declare-const a String)(declare-const b Int){assertions}(check-sat)");
@@ -199,4 +201,86 @@ fn a_core_without_a_logic_is_tried_in_one_that_has_its_sorts() {
         let core = parse(&text, "test", &ParseOptions::default()).expect("a script");
         assert_eq!(in_logic_of(&core, &Fragment::standard()).logic.as_str(), logic);
     }
+}
+
+#[test]
+fn a_trial_ends_as_soon_as_it_is_decided() {
+    let at = pattern("(define-fun at ((s String) (n Int)) String (str.at s n))");
+    // The target is slow (`s`) or quick (`q`) in this order, over and over.
+    for (answers, expected) in [
+        ("s", (6, 6, true)),
+        ("q", (0, 11, false)),
+        ("sssssq", (10, 11, true)),
+        ("qs", (10, 20, true)),
+        ("qqs", (5, 16, false)),
+    ] {
+        let mut next = answers.chars().cycle();
+        let mut is_slow = |_: &Script| Ok(next.next() == Some('s'));
+        let trial = try_out(&at, &Fragment::standard(), &mut rng_for(1, 0, 0), &mut is_slow).expect("no solver");
+        assert_eq!((trial.slow, trial.tried, trial.is_passed()), expected, "{answers}");
+    }
+    assert!(!Trial { pattern: at, slow: 0, tried: 0 }.is_passed(), "nothing was tried");
+}
+
+#[test]
+fn three_of_five_wider_scripts_decide() {
+    let product = pattern("(define-fun f ((x (_ BitVec 8)) (y (_ BitVec 8))) (_ BitVec 8) (bvmul x y))");
+    let fragment = Fragment::standard().in_logic("QF_BV");
+    for (answers, expected) in [("sss", true), ("qqq", false), ("qqsss", true), ("ssqqq", false)] {
+        let mut left = answers.chars();
+        let mut is_slow = |_: &Script| Ok(left.next().expect("it is not decided yet") == 's');
+        let found = is_slow_when_wider(&product, &fragment, &mut rng_for(1, 0, 0), &mut is_slow).expect("no solver");
+        assert_eq!((found, left.as_str()), (expected, ""), "{answers}");
+    }
+}
+
+#[test]
+fn applications_are_tried_the_smallest_first_without_connectives_values_and_what_is_bound() {
+    let core = script(
+        "(assert (not (= (str.replace a a a) (str.at a b))))\
+         (assert (forall ((i Int)) (< i (+ 1 2))))(assert (str.is_digit a))",
+    );
+    let name = |term: TermId| match core.terms.head(term) {
+        Head::Operator(op) => op.name(),
+        _ => "no operator",
+    };
+    let names: Vec<&str> = applications(&core).into_iter().map(name).collect();
+    assert_eq!(names, ["str.is_digit", "str.at", "str.replace", "="]);
+}
+
+#[test]
+fn three_assertions_are_learned_together_and_one_is_not() {
+    let core = script("(assert (> (str.to_int a) 0))(assert (< b 7))(assert (str.contains a \"a\"))");
+    let together = |slow: &str| {
+        let (slow, mut lesson) = (pattern(slow), Lesson::default());
+        let mut is_slow = |script: &Script| Ok(slow.occurs(script));
+        let (name, fragment) = (Symbol::new("known"), (&Fragment::standard(), None));
+        assertions::learn(&core, name, fragment, &mut rng_for(1, 0, 0), &mut is_slow, &mut lesson).expect("no solver");
+        lesson
+    };
+    let three = together(
+        "(define-fun slow ((s String) (n Int)) Bool \
+         (! (and (> (str.to_int s) 0) (< n 7) (str.contains s \"a\")) :assertions))",
+    );
+    assert!(text(&three).contains("(and (> (str.to_int p0) 0) (< p1 7) (str.contains p0 \"a\"))"), "{}", text(&three));
+    let one = together("(define-fun slow ((n Int)) Bool (< n 7))");
+    assert!(one.pattern.is_none() && one.refused.is_empty());
+}
+
+#[test]
+fn every_place_gets_a_variable_but_one_for_a_regular_expression() {
+    let core = script("(assert (str.in_re (str.++ a \"x\") (re.* (str.to_re \"b\"))))");
+    let root = core.assertions().next().expect("an assertion");
+    let regex = core.terms.arguments(root)[1];
+    let mut is_slow = |script: &Script| {
+        let is_of_regex = |command: &Command| matches!(command, Command::Declare(it) if it.sort == Sort::REGLAN);
+        assert!(!script.commands.iter().any(is_of_regex), "no solver reads such a declaration");
+        Ok(true)
+    };
+    let (sampler, rng) = (Sampler::new(&Fragment::standard()), &mut rng_for(1, 0, 0));
+    let mut study = Study { core, root, sampler, rng, is_slow: &mut is_slow };
+    study.generalised(Symbol::new("known")).expect("no solver");
+    let arguments = study.core.terms.arguments(study.root);
+    assert!(matches!(study.core.terms.head(arguments[0]), Head::Constant(_)));
+    assert_eq!(arguments[1], regex);
 }

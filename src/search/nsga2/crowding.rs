@@ -99,6 +99,15 @@ mod tests {
         assert_eq!(crowding_distance(&[0, 1, 2, 3], &points), [0.0; 4]);
     }
 
+    #[test]
+    fn a_front_of_two_or_fewer_is_all_ends_and_one_of_three_has_a_middle() {
+        let points = [[0.0, 4.0, 0.0], [1.0, 3.0, 0.0], [4.0, 0.0, 0.0]].map(Objectives);
+        assert!(crowding_distance(&[], &points).is_empty());
+        assert_eq!(crowding_distance(&[1], &points), [f64::INFINITY]);
+        assert_eq!(crowding_distance(&[0, 1], &points), [f64::INFINITY; 2]);
+        assert_eq!(crowding_distance(&[0, 1, 2], &points), [f64::INFINITY, 2.0, f64::INFINITY]);
+    }
+
     proptest! {
         #[test]
         fn boundary_points_crowd_to_infinity(

@@ -86,6 +86,15 @@ mod tests {
         assert!(rank_tournament(&[], 3, &mut rng()).is_empty());
     }
 
+    #[test]
+    fn no_pairing_is_drawn_once_enough_have_won() {
+        let (mut used, mut one_pairing) = (rng(), rng());
+        assert_eq!(rank_tournament(&[0; 8], 4, &mut used).len(), 4);
+        let mut order: Vec<usize> = (0..8).collect();
+        order.shuffle(&mut one_pairing);
+        assert_eq!(used, one_pairing, "what is drawn afterwards depends on it");
+    }
+
     proptest! {
         #[test]
         fn any_size_gives_exactly_the_count_and_nobody_wins_twice_in_a_pairing(size in 1_usize..70, count in 0_usize..80) {

@@ -139,3 +139,115 @@ fn sizes_are_bounded() {
         Err(Open::GaveUp(_))
     ));
 }
+
+#[test]
+fn bits_are_extracted_and_repeated_within_bounds_only() {
+    let byte = [Value::bits(8, 1)];
+    let op = table().resolve("extract", &[7, 0], &[byte[0].sort()]).unwrap().0;
+    let Rule::Strict(extract) = rule(op) else { panic!("extract has semantics") };
+    for indices in [[8, 0], [2, 3]] {
+        let call = Call { op, indices: &indices, arguments: &byte, languages: &RefCell::new(Languages::new()) };
+        assert_eq!(extract(&call), Err(call.unsupported()), "{indices:?}");
+    }
+    let widest = [Value::bits(BitVector::WIDEST, 1)];
+    assert_eq!(apply("repeat", &[1], &widest), widest[0]);
+}
+
+#[test]
+fn two_numbers_may_have_a_million_bits_together() {
+    let refused = Err(Open::GaveUp("a number of a million bits"));
+    let half = BigInt::from(1) << (numbers::MOST_BITS / 2 - 1);
+    assert_eq!(numbers::bounded(&half, &half), Ok(()));
+    assert_eq!(numbers::bounded(&half, &(&half + &half)), refused);
+    let tiny = BigRational::new_raw(BigInt::from(1), half);
+    assert_eq!(numbers::bounded(&tiny, &BigRational::from_integer(BigInt::from(1))), Ok(()));
+    assert_eq!(numbers::bounded(&tiny, &tiny), refused, "numerators and denominators count");
+}
+
+/// Each line is a ground formula that holds.
+fn assert_hold(lines: &str) {
+    use super::super::evaluate::Evaluator;
+    use super::super::interpretation::Interpretation;
+    use crate::smtlib::parser::{ParseOptions, parse};
+    let sequence = "(define-fun one () (Seq Int) (seq.unit 1))(define-fun two () (Seq Int) (seq.unit 2))\
+                    (define-fun both () (Seq Int) (seq.++ one two))";
+    for line in lines.lines() {
+        let script = parse(&format!("{sequence}(assert {line})"), "test", &ParseOptions::default()).unwrap();
+        let outcome = Evaluator::new(&script, &Interpretation::new()).value(script.assertions().next().unwrap());
+        assert_eq!(outcome, Ok(Value::Bool(true)), "{line}");
+    }
+}
+
+#[test]
+fn operators_on_truth_values_and_numbers_have_their_values() {
+    assert_hold(
+        "(not (xor true true))
+         (= (+ 5 3) 8)
+         (= (+ (- 5) 7) 2)
+         (= (- 9 3) 6)
+         (= (abs (- 5)) 5)
+         ((_ divisible 3) 9)
+         (and (< 1 2) (not (< 2 2)))
+         (and (> 2 1) (not (> 2 2)))
+         (and (>= 2 2 1) (not (>= 1 2)))",
+    );
+}
+
+#[test]
+fn operators_on_strings_have_their_values() {
+    assert_hold(
+        r#"(= (str.++ "a" "b" "c") "abc")
+           (= (str.len "abc") 3)
+           (and (str.< "a" "ab" "b") (not (str.< "a" "a")))
+           (and (str.<= "a" "a" "b") (not (str.<= "b" "a")))
+           (= (str.at "abc" 1) "b")
+           (= (str.substr "abcd" 1 2) "bc")
+           (str.prefixof "a" "ab")
+           (str.suffixof "b" "ab")
+           (str.contains "abc" "b")
+           (= (str.indexof "abab" "a" 1) 2)
+           (= (seq.last_indexof "abab" "b") 3)
+           (= (str.replace "aba" "a" "c") "cba")
+           (= (str.replace_all "aba" "a" "c") "cbc")
+           (= (str.replace_re "aba" (str.to_re "a") "c") "cba")
+           (= (str.replace_re_all "aba" (str.to_re "a") "c") "cbc")
+           (= (str.indexof_re "abab" (str.to_re "a") 1) 2)
+           (= (str.rev "abc") "cba")
+           (= (str.update "abc" 1 "x") "axc")
+           (str.is_digit "7")
+           (= (str.to_code "a") 97)
+           (= (str.from_code 97) "a")
+           (= (str.to_int "012") 12)
+           (= (str.from_int 12) "12")
+           (= (str.to_lower "aB") "ab")
+           (= (str.to_upper "aB") "AB")"#,
+    );
+}
+
+#[test]
+fn operators_on_sequences_have_their_values() {
+    assert_hold(
+        "(= (seq.len both) 2)
+         (= (seq.at both 1) two)
+         (= (seq.extract (seq.++ two both one) 1 2) both)
+         (seq.prefixof one both)
+         (seq.suffixof two both)
+         (seq.contains both two)
+         (= (seq.indexof (seq.++ both both) one 1) 2)
+         (= (seq.last_indexof (seq.++ both both) two) 3)
+         (= (seq.replace (seq.++ one one) one two) (seq.++ two one))
+         (= (seq.replace_all (seq.++ one one) one two) (seq.++ two two))
+         (= (seq.rev both) (seq.++ two one))
+         (= (seq.update both 1 one) (seq.++ one one))",
+    );
+}
+
+#[test]
+fn arrays_and_sequences_are_equal_if_their_languages_are_however_written() {
+    assert_hold(
+        r#"(= ((as const (Array Int RegLan)) (re.range "a" "a")) ((as const (Array Int RegLan)) (str.to_re "a")))
+           (= (seq.unit (re.range "a" "a")) (seq.unit (str.to_re "a")))
+           (not (= (seq.unit (re.range "a" "b")) (seq.unit (str.to_re "a"))))
+           (not (= one both))"#,
+    );
+}

@@ -67,3 +67,32 @@ fn comparisons(op: &str, arguments: &[TermId], holds: bool, found: &mut Vec<Comp
         found.push(Comparison { left, relation, right });
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::smtlib::dialect::Dialect;
+    use crate::smtlib::parser::{ParseOptions, parse};
+    use crate::smtlib::printer::print_term;
+
+    #[test]
+    fn comparisons_are_turned_as_the_wanted_value_needs_them() {
+        for (body, wanted, expected) in [
+            ("(> 1 2)", true, "2 Less 1"),
+            ("(>= 1 2)", true, "2 LessOrEqual 1"),
+            ("(<= 1 2)", false, "2 Less 1"),
+            ("(>= 1 2)", false, "1 Less 2"),
+            ("(distinct 1 2)", false, "1 Equal 2"),
+            ("(not (< 1 2))", true, "2 LessOrEqual 1"),
+            ("(! (< 1 2) :named n)", true, "1 Less 2"),
+            ("(< 1 2 3)", true, "1 Less 2, 2 Less 3"),
+            ("(< 1 2 3)", false, ""),
+        ] {
+            let script = parse(&format!("(assert {body})"), "test", &ParseOptions::default()).unwrap();
+            let print = |term: TermId| print_term(&script.terms, term, Dialect::SmtLib26).unwrap();
+            let show = |each: &Comparison| format!("{} {:?} {}", print(each.left), each.relation, print(each.right));
+            let found = necessary(&script.terms, script.assertions().next().unwrap(), wanted);
+            assert_eq!(found.iter().map(show).collect::<Vec<_>>().join(", "), expected, "{body} is {wanted}");
+        }
+    }
+}

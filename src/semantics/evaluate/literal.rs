@@ -50,3 +50,28 @@ pub(super) fn literal(kind: LiteralKind, text: &[u32], sort: Sort) -> Outcome {
         LiteralKind::Hexadecimal => Value::BitVector(BitVector::new(4 * text.len() as u32, number)),
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_literal_is_read_up_to_the_most_digits_of_its_kind() {
+        for (kind, most) in [
+            (LiteralKind::Decimal, 20_000_usize),
+            (LiteralKind::Numeral, 300_000),
+            (LiteralKind::Binary, 1 << 20),
+            (LiteralKind::Hexadecimal, 1 << 18),
+        ] {
+            let zeros = vec![u32::from(b'0'); most + 1];
+            assert!(literal(kind, &zeros[..most], Sort::UNKNOWN).is_ok(), "{most}");
+            assert!(matches!(literal(kind, &zeros, Sort::UNKNOWN), Err(Open::GaveUp(_))), "{most}");
+        }
+    }
+
+    #[test]
+    fn a_numeral_of_sort_real_is_a_real() {
+        let found = literal(LiteralKind::Numeral, &[u32::from(b'7')], Sort::REAL);
+        assert_eq!(found, Ok(Value::Real(BigRational::from_integer(7.into()))));
+    }
+}

@@ -182,3 +182,54 @@ impl Evaluator<'_> {
         candidates
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::super::Limits;
+    use super::super::tests::{assert_all, limited, under};
+    use super::*;
+
+    #[test]
+    fn a_lambda_has_its_marker_and_a_parameter() {
+        let (marker, x) = ((Symbol::new(LAMBDA), Sort::BOOL), (Symbol::new("x"), Sort::INT));
+        assert_eq!(lambda_parameters(&[marker, x]), Some(&[x][..]));
+        assert_eq!(lambda_parameters(&[marker]), None);
+        assert_eq!(lambda_parameters(&[x, x]), None);
+    }
+
+    #[test]
+    fn as_many_assignments_are_tried_as_the_limit_allows() {
+        let holds = Ok(Value::Bool(true));
+        for (term, expected) in [
+            ("(forall ((b Bool) (c Bool)) (or (xor b c) (= b c)))", &holds),
+            ("(forall ((v (_ BitVec 2)) (b Bool)) (= (xor b b) (bvult v v)))", &Err(Open::Quantifier)),
+            ("(forall ((i Int)) (=> (< 10 i 15) (< 100 (* i i) 225)))", &holds),
+            ("(exists ((i Int)) (and (< 10 i 15) (= (* i i) 196)))", &holds),
+        ] {
+            assert_eq!(&limited(term, Limits { assignments: 4, ..Limits::SMALL }), expected, "{term}");
+        }
+    }
+
+    #[test]
+    fn witnesses_are_sought_in_the_body_in_the_interpretation_and_at_bounds() {
+        assert_all(
+            true,
+            &[
+                r#"(exists ((s String)) (str.prefixof "ab" s))"#,
+                r#"(let ((t "ab")) (exists ((s String)) (str.prefixof t s)))"#,
+                "(exists ((s String)) (= (str.len s) 0))",
+                // The interpretation has 7, and these are next to it.
+                "(exists ((i Int)) (= (* i i) 49))",
+                "(exists ((i Int)) (= (* i i) 36))",
+                "(exists ((i Int)) (= (* i i) 64))",
+                "(exists ((i Int) (j Int)) (and (= i 10) (<= (* i i) j)))",
+            ],
+        );
+    }
+
+    #[test]
+    fn a_value_of_another_sort_is_not_the_only_one_that_a_variable_can_have() {
+        let script = "(declare-fun f (Int) Int)(assert (exists ((i Int)) (and (= i (f 0)) (distinct i (f 0)))))";
+        assert_eq!(under(script, "(define-fun f ((i Int)) Real 0.5)"), Err(Open::Quantifier));
+    }
+}

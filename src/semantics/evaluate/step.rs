@@ -299,3 +299,38 @@ impl Evaluator<'_> {
         self.contexts.push(Context { arena, scopes });
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::super::tests::under;
+    use super::*;
+    use crate::semantics::interpretation::Interpretation;
+    use crate::smtlib::parser::{ParseOptions, parse};
+    use crate::smtlib::signature::table;
+
+    #[test]
+    fn an_operator_that_lacks_an_argument_has_no_value() {
+        let mut script = parse("(assert true)", "test", &ParseOptions::default()).unwrap();
+        let one = script.terms.numeral(1);
+        for (name, sorts) in [("ite", vec![Sort::BOOL, Sort::INT, Sort::INT]), ("div", vec![Sort::INT, Sort::INT])] {
+            let (op, sort) = table().resolve(name, &[], &sorts).unwrap();
+            let term = script.terms.apply(op, &[one, one][..sorts.len() - 1], sort);
+            let outcome = Evaluator::new(&script, &Interpretation::new()).value(term);
+            assert_eq!(outcome, Err(Open::Unsupported(Symbol::new(name))));
+        }
+    }
+
+    #[test]
+    fn what_does_not_fit_a_declaration_says_nothing_of_the_symbol() {
+        let (x, f) = (Symbol::new("x"), Symbol::new("f"));
+        let text = "(declare-fun x () Int)(declare-fun f (Int) Int)(assert (= (f 1) 1))(assert (= x 1))";
+        let script = parse(text, "test", &ParseOptions::default()).unwrap();
+        let mut interpretation = Interpretation::new();
+        interpretation.set(x, Value::string("a"));
+        interpretation.set_at(f, vec![Value::int(1)], Value::string("a"));
+        let mut evaluator = Evaluator::new(&script, &interpretation);
+        let outcomes: Vec<Outcome> = script.assertions().map(|term| evaluator.value(term)).collect();
+        assert_eq!(outcomes, [Err(Open::Silent(f)), Err(Open::Silent(x))]);
+        assert_eq!(under(text, "(define-fun f ((i Int) (j Int)) Int 1)"), Err(Open::Silent(f)));
+    }
+}

@@ -94,3 +94,28 @@ impl<'a> Symbols<'a> {
         self.named.get(&name).copied().flatten()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::smtlib::parser::{ParseOptions, parse};
+
+    #[test]
+    fn a_name_is_overloaded_only_if_its_declarations_differ() {
+        let text = "(declare-fun f (Int) Int)(declare-fun f (Bool) Int)\
+                    (push 1)(declare-fun x () Int)(pop 1)(declare-fun x () Int)";
+        let script = parse(text, "test", &ParseOptions::default()).unwrap();
+        let (symbols, names) = (Symbols::of(&script), ["f", "x", "y"].map(Symbol::new));
+        assert_eq!(names.map(|name| symbols.is_declared(name)), [true, true, false]);
+        assert_eq!(names.map(|name| symbols.is_overloaded(name)), [true, false, false]);
+    }
+
+    #[test]
+    fn a_definition_is_found_by_the_sorts_of_its_parameters() {
+        let script = parse("(define-fun-rec g ((n Int)) Int (g n))", "test", &ParseOptions::default()).unwrap();
+        let symbols = Symbols::of(&script);
+        let found = |sorts: &[Sort]| matches!(symbols.defined(Symbol::new("g"), sorts), Defined::Once(_));
+        assert!(found(&[Sort::INT]) && found(&[Sort::UNKNOWN]));
+        assert!(!found(&[Sort::BOOL]) && !found(&[]));
+    }
+}

@@ -150,3 +150,74 @@ fn other_value(sort: Sort, values: &BTreeSet<Value>) -> Option<Value> {
         _ => None,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::super::tests::under;
+    use super::*;
+
+    /// Whether `a` is 4 but for these stores, if the model gives it as a `lambda` of `i` with this body.
+    fn is_stored(index: &str, body: &str, stores: &[&str], definitions: &str) -> Outcome {
+        let sort = format!("(Array {index} Int)");
+        let stored = stores.iter().fold(format!("((as const {sort}) 4)"), |array, at| format!("(store {array} {at})"));
+        under(
+            &format!("(declare-sort A 0)(declare-fun e () A)(declare-fun a () {sort})(assert (= a {stored}))"),
+            &format!("{definitions}(define-fun a () {sort} (lambda ((i {index})) {body}))"),
+        )
+    }
+
+    #[test]
+    fn a_function_that_only_compares_its_parameter_is_an_array() {
+        let definitions = "(define-fun e () A (as @A_0 A))(define-fun k ((j Int) (b Bool)) Int (ite b 9 4))";
+        for (index, body, stores) in [
+            ("Int", "4", vec![]),
+            ("Int", "(ite (= i 1) 5 (ite (= 2 i) 6 4))", vec!["1 5", "2 6"]),
+            ("Int", "(ite (= i 1) 5 (let ((i 3)) (+ i 1)))", vec!["1 5"]),
+            ("Int", "(k i (= i 5))", vec!["5 9"]),
+            ("Real", "(ite (= i 1.0) 5 (ite (= i 2.0) 6 4))", vec!["1.0 5", "2.0 6"]),
+            ("String", r#"(ite (= i "a") 5 4)"#, vec![r#""a" 5"#]),
+            ("(_ BitVec 16)", "(ite (= i #x0000) 5 4)", vec!["#x0000 5"]),
+            ("A", "(ite (= i e) 5 4)", vec!["e 5"]),
+        ] {
+            assert_eq!(is_stored(index, body, &stores, definitions), Ok(Value::Bool(true)), "{body}");
+        }
+    }
+
+    #[test]
+    fn calls_are_followed_however_many_they_are_but_not_without_end() {
+        let calls: Vec<String> = (0..70).map(|number| format!("(k i {number})")).collect();
+        let sum = format!("(+ 4 {})", calls.join(" "));
+        assert_eq!(is_stored("Int", &sum, &[], "(define-fun k ((j Int) (n Int)) Int 0)"), Ok(Value::Bool(true)));
+        let endless = is_stored("Int", "(k i)", &[], "(define-fun k ((j Int)) Int (k j))");
+        assert_eq!(endless, Err(Open::Unsupported(Symbol::new("lambda"))));
+    }
+
+    #[test]
+    fn a_function_that_does_not_fit_its_declaration_makes_no_array() {
+        let script = "(declare-fun f (Int Int) Int)(declare-fun a () (Array Int Int))\
+                      (assert (= a ((as const (Array Int Int)) 4)))";
+        let array = "(define-fun a () (Array Int Int) (lambda ((i Int)) (ite (= i 1) (f 0 i) 4)))";
+        for (function, why) in [
+            ("(define-fun f ((j Int)) Int 4)", Open::Unsupported(Symbol::new("lambda"))),
+            ("(define-fun f ((j Int) (n Real)) Bool true)", Open::GaveUp("a function with values of several sorts")),
+        ] {
+            assert_eq!(under(script, &format!("{function}{array}")), Err(why), "{function}");
+        }
+    }
+
+    #[test]
+    fn an_array_that_is_no_value_has_elements_if_it_is_a_function_of_the_index_alone() {
+        let script = "(declare-fun c () (Array Int Bool))(assert (select c 3))";
+        let with =
+            |function: &str| under(script, &format!("(define-fun c () (Array Int Bool) (_ as-array k)){function}"));
+        assert_eq!(with("(define-fun k ((i Int)) Bool (< i 12))"), Ok(Value::Bool(true)));
+        assert_eq!(
+            with("(define-fun k ((i Int) (j Int)) Bool (= i 3))"),
+            Err(Open::Unsupported(Symbol::new("as-array")))
+        );
+        let defined =
+            "(define-fun c () (Array Int Bool) ((as const (Array Int Bool)) (= RNE RTZ)))(assert (select c 3))";
+        let namesake = "(define-fun c ((j Int)) (Array Int Bool) (lambda ((i Int)) (< i 12)))";
+        assert!(matches!(under(defined, namesake), Err(Open::Unsupported(_))));
+    }
+}

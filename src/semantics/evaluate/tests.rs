@@ -22,7 +22,7 @@ fn outcome(term: &str) -> Outcome {
     outcomes(&format!("(assert {term})")).swap_remove(0)
 }
 
-fn assert_all(expected: bool, terms: &[&str]) {
+pub(super) fn assert_all(expected: bool, terms: &[&str]) {
     for term in terms {
         assert_eq!(outcome(term), Ok(Value::Bool(expected)), "{term}");
     }
@@ -246,4 +246,47 @@ fn an_overloaded_name_has_no_value_and_a_named_term_keeps_its_own() {
     let outcomes: Vec<Outcome> = script.assertions().map(|assertion| evaluator.value(assertion)).collect();
     let silent = Err(Open::Silent(Symbol::new("f")));
     assert_eq!(outcomes, [silent, Ok(Value::Bool(true)), Ok(Value::Bool(false))]);
+}
+
+/// The value of a ground formula within these limits.
+pub(super) fn limited(term: &str, limits: Limits) -> Outcome {
+    let script = parse(&format!("(assert {term})"), "test", &ParseOptions::default()).unwrap();
+    let root = script.assertions().next().unwrap();
+    Evaluator::with_limits(&script, &Interpretation::new(), limits).value(root)
+}
+
+/// The value of a script's first assertion under a model with these definitions.
+pub(super) fn under(script: &str, definitions: &str) -> Outcome {
+    let script = parse(script, "test", &ParseOptions::default()).unwrap();
+    let dialect = crate::smtlib::dialect::Dialect::SmtLib26;
+    let interpretation = crate::semantics::model::read(&format!("({definitions})"), "model", &script, dialect).unwrap();
+    let root = script.assertions().next().unwrap();
+    Evaluator::new(&script, &interpretation).value(root)
+}
+
+#[test]
+fn a_reason_is_told_in_words() {
+    assert_eq!(Open::Silent(Symbol::new("x")).to_string(), "the model says nothing of x");
+    assert_eq!(Open::GaveUp("too much").to_string(), "gave up: too much");
+}
+
+#[test]
+fn a_part_that_is_shared_takes_its_steps_once() {
+    for leaf in ["1", "q"] {
+        let sum = (0..8).fold(leaf.to_owned(), |half, _| format!("(+ {half} {half})"));
+        let found = limited(&format!("(let ((q 1)) (= {sum} 256))"), Limits { steps: 20, ..Limits::SMALL });
+        assert_eq!(found, Ok(Value::Bool(true)), "{leaf}");
+    }
+}
+
+#[test]
+fn a_name_is_bound_until_its_let_ends() {
+    assert_all(true, &["(let ((q 1)) (and (let ((q 2)) (= q 2)) (= q 1)))"]);
+}
+
+#[test]
+fn a_reason_names_what_the_value_depends_on() {
+    assert_eq!(outcome("(= (ite p z z) 1)"), Err(Open::Silent(Symbol::new("z"))));
+    assert_eq!(outcome("(= (f y) z z)"), Err(Open::Silent(Symbol::new("f"))));
+    assert_eq!(outcome("(fp.isNaN ((_ to_fp 8 24) RNE 1.0))"), Err(Open::Unsupported(Symbol::new("fp.isNaN"))));
 }

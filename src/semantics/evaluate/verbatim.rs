@@ -78,3 +78,29 @@ impl Evaluator<'_> {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::semantics::interpretation::Interpretation;
+    use crate::smtlib::parser::{ParseOptions, parse};
+
+    #[test]
+    fn qualified_names_and_indexed_bit_vectors_have_values() {
+        let script = parse("(assert true)", "test", &ParseOptions::default()).unwrap();
+        let mut interpretation = Interpretation::new();
+        interpretation.set(Symbol::new("x"), Value::int(7));
+        let mut evaluator = Evaluator::new(&script, &interpretation);
+        let declared = Sort::named(Symbol::new("A"));
+        for (text, sort, expected) in [
+            ("(as @A_0 A)", declared, Ok(Value::Abstract(declared, Symbol::new("@A_0")))),
+            ("(as x Int)", Sort::INT, Ok(Value::int(7))),
+            ("(as x A)", declared, Err(Open::Unsupported(Symbol::new("(as x A)")))),
+            ("(_ bv5 8)", Sort::UNKNOWN, Ok(Value::bits(8, 5))),
+            ("(_ bv5 1048576)", Sort::UNKNOWN, Ok(Value::bits(BitVector::WIDEST, 5))),
+            ("(_ bv5 1048577)", Sort::UNKNOWN, Err(Open::GaveUp(TOO_WIDE))),
+        ] {
+            assert_eq!(evaluator.verbatim(Symbol::new(text), sort, Vec::new()), expected, "{text}");
+        }
+    }
+}

@@ -25,3 +25,10 @@ fn a_datatype_gets_no_element_that_no_constructor_makes() {
     assert_eq!(interpretation.value(Symbol::new("t")), None);
     assert_eq!(interpretation.value(Symbol::new("x")), Some(&Value::int(0)));
 }
+
+#[test]
+fn the_values_of_all_constants_are_listed() {
+    let mut interpretation = Interpretation::new();
+    interpretation.set(Symbol::new("x"), Value::int(5));
+    assert_eq!(interpretation.values(), [(Symbol::new("x"), &Value::int(5))]);
+}

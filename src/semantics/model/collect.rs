@@ -136,3 +136,26 @@ fn converted(value: Value, sort: Sort) -> Value {
         value => value,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::super::read;
+    use super::*;
+    use crate::smtlib::dialect::Dialect;
+    use crate::smtlib::parser::{ParseOptions, parse};
+
+    #[test]
+    fn functions_stay_functions_of_their_sorts() {
+        let text = "(declare-sort A 0)(declare-fun f (Int) (_ BitVec 1))(declare-fun g (Int) Int)\
+                    (assert (= (f 0) #b1))(assert (= (g 2) 7))";
+        let model = "((declare-fun h (A) A)(define-fun f ((i Int)) (_ BitVec 1) #b1)\
+                     (define-fun-rec g ((i Int)) Int (ite (= i 0) 7 (g (- i 1)))))";
+        let script = parse(text, "test", &ParseOptions::default()).unwrap();
+        let found = read(model, "model", &script, Dialect::SmtLib26).unwrap();
+        assert!(found.values().is_empty(), "none of them is a constant or an element");
+        let mut evaluator = Evaluator::new(&script, &found);
+        for assertion in script.assertions() {
+            assert_eq!(evaluator.value(assertion), Ok(Value::Bool(true)));
+        }
+    }
+}

@@ -270,3 +270,46 @@ impl<'a> Reader<'a> {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::semantics::value::Value;
+    use crate::smtlib::parser::parse;
+    use crate::smtlib::symbol::Symbol;
+
+    fn script() -> Script {
+        parse("(declare-fun s () String)", "test", &ParseOptions::default()).unwrap()
+    }
+
+    #[test]
+    fn a_backslash_escapes_a_quote_in_the_oldest_dialect_only() {
+        for (model, dialect, expected) in
+            [(r#"((s "a\"b"))"#, Dialect::SmtLib20, "a\"b"), (r#"((s "a\"))"#, Dialect::SmtLib26, "a\\")]
+        {
+            let found = read(model, "m", &script(), dialect).unwrap();
+            assert_eq!(found.value(Symbol::new("s")), Some(&Value::string(expected)), "{model}");
+        }
+    }
+
+    #[test]
+    fn what_is_out_of_place_is_told_with_what_was_expected_there() {
+        for (model, column, expected) in [
+            ("(model ", 8, "')' after the model"),
+            ("sat )", 5, "a model in parentheses"),
+            ("(forall ((x Int)) true)", 2, "a model: a list of define-fun, or of terms and values"),
+            ("(model (echo))", 9, "a model: a list of define-fun, or of terms and values"),
+            ("(model ((s \"a\")))", 9, "a model: a list of define-fun, or of terms and values"),
+        ] {
+            let error = read(model, "m", &script(), Dialect::SmtLib26).expect_err(model);
+            assert_eq!((error.column, error.expected.as_str()), (column, expected), "{model}");
+        }
+    }
+
+    #[test]
+    fn an_error_of_the_parser_has_its_place_in_the_model() {
+        let model = "(\n  (define-fun x () Int (let 5 1))\n)";
+        let error = read(model, "m", &script(), Dialect::SmtLib26).expect_err(model);
+        assert_eq!((error.line, error.column), (2, 29));
+    }
+}

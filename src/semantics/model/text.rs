@@ -50,3 +50,19 @@ impl<'a> Rewritten<'a> {
         offset - inserted.map(|&(at, length)| length.min(offset - at)).sum::<usize>()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn places_are_those_of_the_original_whatever_is_blanked_and_inserted() {
+        let mut text = Rewritten::of("a\nbcd");
+        text.blank_to(3);
+        text.insert("XYZ");
+        text.keep_to(5);
+        assert_eq!(text.text(), " \n XYZcd");
+        let places: Vec<usize> = (0..=8).map(|offset| text.original_offset(offset)).collect();
+        assert_eq!(places, [0, 1, 2, 3, 3, 3, 3, 4, 5]);
+    }
+}

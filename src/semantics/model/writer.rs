@@ -160,3 +160,54 @@ fn written(name: &str) -> String {
     let _ = write_symbol(&mut text, name);
     text
 }
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use super::super::read;
+    use super::*;
+    use crate::semantics::value::Array;
+    use crate::smtlib::parser::{ParseOptions, parse};
+
+    /// What is written of a script's declarations, after a model was read and changed.
+    fn rewritten(script: &str, model: &str, change: impl FnOnce(&mut Interpretation)) -> String {
+        let script = parse(script, "test", &ParseOptions::default()).unwrap();
+        let mut interpretation = read(model, "model", &script, Dialect::SmtLib26).unwrap();
+        change(&mut interpretation);
+        write(&interpretation, &script.declarations().cloned().collect::<Vec<_>>())
+    }
+
+    #[test]
+    fn a_table_is_written_as_a_chain_of_conditions() {
+        let text = rewritten("(declare-fun f (Int) Int)(declare-fun g (Int Int) Int)", "()", |tables| {
+            tables.set_at(Symbol::new("f"), vec![Value::int(1)], Value::int(5));
+            tables.set_at(Symbol::new("g"), vec![Value::int(1), Value::int(2)], Value::int(6));
+        });
+        assert!(text.contains("(define-fun f ((x0 Int)) Int (ite (= x0 1) 5 5))"), "{text}");
+        assert!(text.contains("(define-fun g ((x0 Int) (x1 Int)) Int (ite (and (= x0 1) (= x1 2)) 6 6))"), "{text}");
+    }
+
+    #[test]
+    fn elements_are_declared_wherever_they_stand_and_never_defined() {
+        let script = "(declare-sort A 0)(declare-fun e () A)(declare-fun m () (Array Int A))(declare-fun s () (Seq A))";
+        let sort = Sort::named(Symbol::new("A"));
+        let element = |name: &str| Value::Abstract(sort, Symbol::new(name));
+        let text = rewritten(script, "()", |values| {
+            values.set(Symbol::new("e"), element("e"));
+            values.set(Symbol::new("m"), Value::Array(Arc::new(Array::constant(Sort::INT, sort, element("held")))));
+            values.set(Symbol::new("s"), Value::sequence(sort, vec![element("item")]));
+        });
+        for name in ["e", "held", "item"] {
+            assert!(text.contains(&format!("(declare-fun {name} () A)")), "{text}");
+        }
+        assert!(!text.contains("(define-fun e "), "{text}");
+    }
+
+    #[test]
+    fn the_function_that_an_array_stands_for_is_written_with_it() {
+        let model = "((define-fun c () (Array Int Bool) (_ as-array k))(define-fun k ((i Int)) Bool (< i 12)))";
+        let text = rewritten("(declare-fun c () (Array Int Bool))", model, |_| {});
+        assert!(text.contains("(define-fun k ((i Int)) Bool (< i 12))"), "{text}");
+    }
+}

@@ -48,3 +48,22 @@ impl Default for Budget {
         Self::new(DEFAULT_STEPS)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// How many remembered derivatives a budget still pays for, up to 100.
+    fn reads_left(mut budget: Budget) -> usize {
+        (0..100).take_while(|_| budget.read().is_ok()).count()
+    }
+
+    #[test]
+    fn a_computed_derivative_costs_a_step_and_a_read_for_each_part() {
+        let mut budget = Budget::new(2);
+        assert_eq!(reads_left(budget.clone()), 32);
+        assert_eq!(budget.step(3), Ok(()));
+        assert_eq!(reads_left(budget.clone()), 13);
+        assert_eq!(budget.step(1), Err(GaveUp));
+    }
+}

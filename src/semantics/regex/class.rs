@@ -119,4 +119,11 @@ mod tests {
         assert_eq!(Class::range(0, 1).sample(), Some(0));
         assert_eq!(Class::range(1, 0).sample(), None);
     }
+
+    #[test]
+    fn membership_changes_at_the_boundaries() {
+        let set = Class::union(&[&Class::range(0, 1), &Class::range(4, 5), &Class::range(8, LARGEST_CODE_POINT)]);
+        assert_eq!((0..10).filter(|&character| set.contains(character)).collect::<Vec<_>>(), [0, 1, 4, 5, 8, 9]);
+        assert_eq!(set.boundaries().collect::<Vec<_>>(), [2, 4, 6, 8]);
+    }
 }

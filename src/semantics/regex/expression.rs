@@ -222,4 +222,10 @@ mod tests {
         drop(other);
         assert_eq!(inside.fold(&mut known, |_, _| 0), DEPTH);
     }
+
+    #[test]
+    fn of_two_different_expressions_one_comes_first() {
+        let (a, b) = (Language::word("a"), Language::word("b"));
+        assert_ne!(a < b, b < a);
+    }
 }

@@ -164,4 +164,11 @@ mod tests {
         assert_eq!(languages.matches(&[97, 98, 97, 98], &deep, &mut Budget::default()), Ok(true));
         assert_eq!(languages.matches(&[97], &deep, &mut Budget::default()), Ok(false));
     }
+
+    #[test]
+    fn a_witness_is_a_word_of_the_language() {
+        let mut languages = Languages::new();
+        assert_eq!(languages.witness(&Language::word("ab"), &mut Budget::default()), Ok(Some(vec![97, 98])));
+        assert_eq!(languages.witness(&Language::new(Form::None, Vec::new()), &mut Budget::default()), Ok(None));
+    }
 }

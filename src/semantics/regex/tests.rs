@@ -5,6 +5,7 @@ use super::*;
 mod deep;
 mod expression;
 mod laws;
+mod normal;
 
 fn word(text: &str) -> Vec<u32> {
     text.chars().map(u32::from).collect()
@@ -209,4 +210,80 @@ fn a_budget_that_is_used_up_is_no_answer() {
     assert_eq!(bench.pool.equivalent(both, Regex::NONE, &mut Budget::new(1000)), Err(GaveUp));
     // A pool that gave up still answers.
     assert!(bench.matches(&"ab".repeat(41), letters));
+}
+
+/// The words that are both some `a`s and some characters from `low` to `high`: its form does not show if there is one.
+fn opaque(bench: &mut Bench, low: &str, high: &str) -> Regex {
+    let operands = [bench.literal("a"), bench.range(low, high)].map(|body| bench.pool.plus(body));
+    bench.pool.intersection(&operands)
+}
+
+#[test]
+fn unions_and_loops_of_empty_languages_are_empty_unless_no_repetition_is_needed() {
+    let mut bench = Bench::default();
+    let [one, other, third] = ["b", "c", "d"].map(|letter| opaque(&mut bench, letter, letter));
+    let either = bench.pool.union(&[one, other]);
+    assert!(bench.is_empty(either));
+    for (low, empty) in [(2, true), (0, false)] {
+        let looped = bench.pool.repeat(third, low, Some(3));
+        assert_eq!(bench.is_empty(looped), empty, "{low}");
+    }
+}
+
+#[test]
+fn emptiness_follows_from_that_of_the_parts_without_a_search() {
+    let mut bench = Bench::default();
+    assert_eq!(bench.pool.is_empty(Regex::NONE, &mut Budget::new(0)), Ok(true));
+    let part = opaque(&mut bench, "a", "b");
+    assert!(!bench.is_empty(part));
+    let many = bench.pool.power(part, 1000);
+    let (concat, union) = (bench.pool.concat(&[many, part]), bench.pool.union(&[many, part]));
+    for whole in [many, concat, union] {
+        assert_eq!(bench.pool.is_empty(whole, &mut Budget::new(1)), Ok(false), "{whole:?}");
+    }
+}
+
+#[test]
+fn a_word_of_an_impossible_length_is_refused_at_no_cost() {
+    let mut bench = Bench::default();
+    let three = bench.pool.power(Regex::ALLCHAR, 3);
+    for text in ["aa", "aaaa"] {
+        assert_eq!(bench.pool.matches(&word(text), three, &mut Budget::new(0)), Ok(false), "{text}");
+    }
+}
+
+#[test]
+fn the_characters_below_and_above_a_range_are_tried() {
+    let mut bench = Bench::default();
+    for (low, high, expected) in [("a", "\u{2FFFF}", "A"), ("\0", "z", "{")] {
+        let range = bench.range(low, high);
+        let others = bench.pool.difference(Regex::ALLCHAR, range);
+        assert_eq!(bench.witness(others).as_deref(), Some(expected));
+    }
+}
+
+#[test]
+fn without_complement_and_intersection_a_witness_is_a_shortest_word() {
+    let mut bench = Bench::default();
+    let [long, short, end] = ["aaa", "bb", "c"].map(|text| bench.literal(text));
+    let either = bench.pool.union(&[long, short]);
+    let whole = bench.pool.concat(&[either, end]);
+    assert_eq!(bench.witness(whole).as_deref(), Some("bbc"));
+}
+
+#[test]
+fn a_witness_may_be_as_long_as_a_string() {
+    let mut pool = Regexes::new();
+    let longest = pool.power(Regex::ALLCHAR, sequence_limit() as u32);
+    let witness = pool.witness(longest, &mut Budget::new(u32::MAX));
+    assert_eq!(witness.map(|found| found.as_ref().map(Vec::len)), Ok(Some(sequence_limit())));
+}
+
+#[test]
+fn long_replacements_between_long_stretches_are_within_the_limit() {
+    let mut bench = Bench::default();
+    let b = bench.literal("b");
+    let (stretch, by) = ("a".repeat(2000), "x".repeat(2000));
+    let stretches = [stretch.as_str(); 3];
+    assert_eq!(bench.replace_all(&stretches.join("b"), b, &by), stretches.join(by.as_str()));
 }

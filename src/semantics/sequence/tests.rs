@@ -102,6 +102,21 @@ fn a_long_needle_is_found_in_linear_time() {
     assert_eq!(last_index_of(&haystack, &needle), int(-1));
 }
 
+#[test]
+fn a_long_needle_is_found_where_it_overlaps_a_false_start() {
+    for (haystack, expected) in [("aabaabaac", 0), ("aabaabaabaac", 3), ("xaaabaabaacx", 2), ("aabaabaabaab", -1)] {
+        assert_eq!(index_of(haystack.as_bytes(), b"aabaabaac", &int(0)), int(expected), "{haystack}");
+    }
+}
+
+#[test]
+fn long_replacements_between_long_stretches_are_within_the_limit() {
+    let (stretch, by) = ("a".repeat(2000), "x".repeat(2000));
+    let stretches = [stretch.as_str(); 3];
+    let replaced = replace_all(stretches.join("b").as_bytes(), b"b", by.as_bytes());
+    assert_eq!(replaced, Ok(stretches.join(by.as_str()).into_bytes()));
+}
+
 /// Every position at which the needle stands, by definition.
 fn occurrences(haystack: &[u8], needle: &[u8]) -> Vec<usize> {
     (0..=haystack.len()).filter(|&start| haystack[start..].starts_with(needle)).collect()

@@ -37,6 +37,12 @@ fn a_number_may_have_as_many_digits_as_a_string_may_have_characters() {
 }
 
 #[test]
+fn a_number_of_a_quarter_of_a_million_bits_is_written() {
+    // 262144 log₁₀ 2 = 78913.2
+    assert_eq!(from_int(&(BigInt::from(1) << 262_144_usize)).map(|digits| digits.len()), Ok(78_914));
+}
+
+#[test]
 fn codes_are_those_of_single_characters() {
     assert_eq!(to_code(&string("A")), int(65));
     assert_eq!(to_code(&string("")), int(-1));

@@ -115,3 +115,38 @@ fn a_language_of_parts_that_are_shared_is_not_written_out_a_trillion_times() {
     let value = Value::Regex((0..60).fold(Language::word("a"), |inside, _| twice(inside)));
     assert_eq!(value.to_string(), "|a large regular language|");
 }
+
+#[test]
+fn sequences_are_empty_by_default_and_what_is_unknown_has_no_default() {
+    let empty = Value::sequence(Sort::INT, vec![]);
+    assert_eq!(Value::default_of(empty.sort()), Some(empty));
+    assert_eq!([Sort::UNKNOWN, Sort::REGLAN].map(Value::default_of), [None, None]);
+}
+
+#[test]
+fn a_value_takes_the_bytes_of_its_bits_or_of_its_entries() {
+    assert_eq!(Value::bits(64, 0).bytes(), 8);
+    assert_eq!(Value::int(u32::MAX).bytes(), 4);
+    let three = array(Sort::INT, 0, &[(Value::int(1), 1), (Value::int(2), 1), (Value::int(3), 1)]);
+    assert_eq!(three.bytes(), 6 * size_of::<Value>(), "three indices and three elements");
+}
+
+#[test]
+fn the_size_of_a_sort_of_arrays_may_be_unknown_or_one() {
+    let unknown = Sort::named(Symbol::new("Element"));
+    assert_eq!(count(Sort::array(unknown, Sort::BOOL)), Count::Unknown);
+    assert_eq!(count(Sort::array(Sort::INT, unknown)), Count::Unknown);
+    assert_eq!(count(Sort::array(Sort::INT, Sort::bit_vec(0))), Count::Finite(1));
+}
+
+#[test]
+fn no_bits_are_not_negative() {
+    assert!(!BitVector::new(0, 0_u32.into()).is_negative());
+}
+
+#[test]
+fn languages_are_found_at_any_depth_of_a_sort() {
+    let deep = Sort::array(Sort::INT, Sort::array(Sort::REGLAN, Sort::INT));
+    let sorts = [Sort::REGLAN, deep, Sort::array(Sort::INT, Sort::STRING)];
+    assert_eq!(sorts.map(mentions_languages), [true, true, false]);
+}
