@@ -1,7 +1,18 @@
 #!/usr/bin/env bash
 # Installs the programs that the instrumented build and the downloads call, if they are missing (Debian, as root).
-# With --tests, also installs what the tests need: a browser to show reports, and Slurm to run an experiment.
+# With --tests, also installs what the tests need: a browser to show reports, Slurm to run an experiment, and LLVM's tools
+# to read our own coverage.
 set -euo pipefail
+
+is_known() {
+    [ -n "$(apt-cache madison "$1" 2>/dev/null)" ]
+}
+
+update_unless_known() {
+    if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null && ! is_known "$1"; then
+        apt-get update -qq
+    fi
+}
 
 missing=()
 for need in g++:g++ make:make python3:python3 gcov:gcc; do
@@ -14,8 +25,12 @@ if [ "${1:-}" = --tests ]; then
         command -v "${need%%:*}" >/dev/null || missing+=("${need##*:}")
     done
     # `setup` unpacks some of Debian's packages into its cache, for which apt needs its lists.
-    if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null && [ -z "$(apt-cache madison libcadical-dev)" ]; then
-        apt-get update -qq
+    update_unless_known libcadical-dev
+    llvm=$(rustc -vV 2>/dev/null | sed -n 's/^LLVM version: \([0-9]*\).*/\1/p' || true)
+    if [ -n "$llvm" ] && ! command -v "llvm-cov-$llvm" >/dev/null && [ ! -x "$(rustc --print target-libdir)/../bin/llvm-cov" ]; then
+        update_unless_known "llvm-$llvm"
+        # Where the distribution lacks this version, coverage.sh says what to do.
+        ! is_known "llvm-$llvm" || missing+=("llvm-$llvm")
     fi
 fi
 if [ ${#missing[@]} -eq 0 ]; then

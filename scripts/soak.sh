@@ -7,10 +7,15 @@
 #   scripts/soak.sh [TIME [DIR [further options of `fuzz`]]]     default: 2h, and a new folder below runs/
 #   scripts/soak.sh --crowded [TIME [DIR [further options]]]     with four jobs per core: each script that was too slow then is
 #                                                                run again alone afterwards, and must be too slow again
+#   scripts/soak.sh --faults                                     instead: 200 kills at random moments, and a full disk and lost
+#                                                                rights at every write of a hunt, a triage and an experiment
 # MULSTRINGFUZZ names a program to use instead of the one that this script builds.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
+if [ "${1:-}" = --faults ]; then
+    MULSTRINGFUZZ_ALL_FAULTS=1 exec cargo test --locked --test injected_faults -- --nocapture
+fi
 crowded=false
 if [ "${1:-}" = --crowded ]; then
     crowded=true
@@ -109,6 +114,10 @@ PYTHON
 if $crowded; then
     target=$(sed -n 's/^target = "\(.*\)"$/\1/p' "$folder/config.toml" | head -n 1)
     mapfile -t scripts < <(find "$folder/candidates" "$folder/defects" -name instance.smt2 | sort)
+    if [ ${#scripts[@]} -eq 0 ]; then
+        echo "soak.sh: no script was too slow, so none can be run again" >&2
+        exit 1
+    fi
     "$program" matrix "${scripts[@]}" --solver "$target" --limit 500ms --jobs 1 --json >"$folder.alone.json"
     python3 - "$folder.alone.json" <<'PYTHON' || failed=1
 """Every script that was too slow among many is too slow alone, or nearly: times of one script differ by some percent."""

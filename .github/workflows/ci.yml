@@ -21,4 +21,5 @@ jobs:
           key: solvers-${{ hashFiles('src/solver/profiles.toml', 'gcov-tools/**', 'launchers/**') }}
           restore-keys: solvers-
       - run: sudo scripts/requirements.sh --tests
+      - run: rustup component add llvm-tools
       - run: .ci/run
