@@ -298,7 +298,7 @@ fn unknown_because(reason: &str) -> Answer {
 /// `unknown`. Its words on standard error, if there are any, say why.
 fn mute(stderr: &str) -> String {
     let words = stderr.lines().map(str::trim).find(|line| !line.is_empty());
-    words.map_or_else(|| MUTE.to_owned(), |words| format!("{MUTE}: {}", message(words)))
+    words.map_or_else(|| MUTE.to_owned(), |words| message(&format!("{MUTE}: {words}")))
 }
 
 /// The beginning of a message.

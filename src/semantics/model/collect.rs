@@ -106,7 +106,7 @@ fn evaluate_constants(found: &mut Interpretation, script: &Script) {
     }
 }
 
-/// Takes over what `get-value` says of constants, and of functions at some arguments.
+/// Takes over what `get-value` says of constants, and of functions at some arguments. A value of another sort says nothing.
 fn set_values(found: &mut Interpretation, pairs: &[[TermId; 2]], script: &Script) {
     let mut said = Vec::new();
     let mut evaluator = Evaluator::new(script, found);
@@ -114,6 +114,9 @@ fn set_values(found: &mut Interpretation, pairs: &[[TermId; 2]], script: &Script
         let Ok(value) = evaluator.model_value(value) else { continue };
         let terms = evaluator.model_terms();
         let value = converted(value, terms.sort(term));
+        if value.sort() != terms.sort(term) && terms.sort(term) != Sort::UNKNOWN {
+            continue;
+        }
         match terms.head(term) {
             Head::Constant(name) => said.push((name, Vec::new(), value)),
             Head::Function(name) => {
@@ -143,6 +146,12 @@ mod tests {
     use super::*;
     use crate::smtlib::dialect::Dialect;
     use crate::smtlib::parser::{ParseOptions, parse};
+
+    #[test]
+    fn a_value_of_another_sort_is_passed_over() {
+        let script = parse("(declare-fun f (Int) Int)(declare-const x Int)", "test", &ParseOptions::default()).unwrap();
+        assert!(read("((f 5) (x true))", "model", &script, Dialect::SmtLib26).unwrap().values().is_empty());
+    }
 
     #[test]
     fn functions_stay_functions_of_their_sorts() {

@@ -40,6 +40,11 @@ fn messages_of_crashes_can_be_added() {
 }
 
 #[test]
+fn the_message_of_a_mute_solver_is_as_short_as_any_other() {
+    assert_eq!(Answer::of(&printed(0, "", &"x".repeat(1000))).detail().len(), MESSAGE_BYTES);
+}
+
+#[test]
 fn plain_answers_are_read() {
     // Z3 4.8.10, with the reason asked for.
     assert_eq!(Answer::of(&printed(0, "sat\n(:reason-unknown \"\")\n", "")), Answer::Sat);
