@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 
 use faults::{Kind, at_change, with_jumping_calendar, with_sleeping_machine};
 use mulstringfuzz::random::rng_for;
-use mulstringfuzz::record::{OBSERVATION_LOG, ObservationLog, names, read_suspects};
+use mulstringfuzz::record::{OBSERVATION_LOG, ObservationLog, RunDirectory, names, read_suspects};
 use mulstringfuzz::solver::process::{Following, Interrupt};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
@@ -187,12 +187,22 @@ fn is_thorough() -> bool {
     std::env::var_os("MULSTRINGFUZZ_ALL_FAULTS").is_some()
 }
 
-/// Kills the run, `delay` after it has taken the lock of `phase`. False if it came to its end before.
-fn is_killed_in(folder: &Path, phase: &str, delay: Duration) -> bool {
+#[derive(Clone, Copy, PartialEq, Debug)]
+enum Phase {
+    Search,
+    Triage,
+    Hunt,
+}
+
+/// Kills the run, `delay` after it has begun `phase`. False if it came to its end before.
+fn is_killed_in(folder: &Path, phase: Phase, delay: Duration) -> bool {
     let mut child = spawned(program(folder, &begun_or_resumed(folder)));
-    let (lock, number) = (folder.join(phase).join(names::LOCK), child.id().to_string());
-    let has_lock = || fs::read_to_string(&lock).is_ok_and(|holder| holder.trim() == number);
-    wait_until(phase, || has_lock() || child.try_wait().expect("it is ours").is_some());
+    let (locked, number) =
+        (folder.join(if phase == Phase::Search { "run" } else { "run/triage" }), child.id().to_string());
+    let took_lock = || fs::read_to_string(locked.join(names::LOCK)).is_ok_and(|holder| holder.trim() == number);
+    // The hunt has no lock of its own: it begins when the triage lets go.
+    let has_begun = || took_lock() && (phase != Phase::Hunt || !RunDirectory::is_in_use(&locked));
+    wait_until(&format!("{phase:?}"), || has_begun() || child.try_wait().expect("it is ours").is_some());
     std::thread::sleep(delay);
     child.kill().expect("it is ours");
     let ended = child.wait_with_output().expect("it is ours");
@@ -210,7 +220,7 @@ fn a_run_that_is_killed_at_random_moments_of_search_triage_and_hunt_ends_as_its_
         let folder = folder.path();
         let mut kept = Kept::default();
         for (kills, (phase, milliseconds)) in
-            kills.iter_mut().zip([("run", 600), ("run/triage", 600), ("run/hunt", 60)])
+            kills.iter_mut().zip([(Phase::Search, 600), (Phase::Triage, 600), (Phase::Hunt, 150)])
         {
             for _ in 0..in_a_row {
                 if !is_killed_in(folder, phase, Duration::from_millis(rng.random_range(0..milliseconds))) {
