@@ -330,8 +330,9 @@ fn a_hunt_ends_with_its_code_at_whatever_change_a_fault_comes_and_goes_on_withou
 
 #[test]
 fn a_triage_ends_with_its_code_at_whatever_change_a_fault_comes_and_is_completed_without_it() {
-    let slow = "if grep -q str.replace_re \"$1\"; then while :; do :; done; fi";
-    let verb = "triage a.smt2 --target mine --reference other --profiles own.toml --limit 50ms --out out --no-explain";
+    // Out of memory is as slow as out of time, and needs no limit so short that the reference might miss a tenth of it.
+    let slow = "if grep -q str.replace_re \"$1\"; then echo 'out of memory'; exit 1; fi";
+    let verb = "triage a.smt2 --target mine --reference other --profiles own.toml --limit 5s --out out --no-explain";
     let begun = |folder: &Path| {
         let text = "(declare-fun s () String)\n(assert (= s (str.replace_re s re.allchar s)))\n(check-sat)\n";
         fs::write(folder.join("a.smt2"), text).expect("a file");
