@@ -83,7 +83,8 @@ fn after(command: &str) -> tempfile::TempDir {
     let folder = scratch.path();
     let mine = solver_that(folder, "mine", &format!("{FAULTY}\n{READY}"));
     fs::write(folder.join("own.toml"), mine + &solver_that(folder, "other", READY)).expect("a file");
-    fs::write(folder.join("tiny.toml"), EXPERIMENT).expect("a file");
+    // A run that has lost its measurements is unfinished again, and tables need one that is finished.
+    fs::write(folder.join("tiny.toml"), EXPERIMENT.replace("repeats = 1", "repeats = 2")).expect("a file");
     let seed = "(declare-const s String)(assert (str.prefixof s s))(check-sat)";
     fs::write(folder.join("seed.smt2"), seed).expect("a file");
     let begun = program(folder, command);

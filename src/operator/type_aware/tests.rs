@@ -143,7 +143,7 @@ fn a_mutant_outside_the_logic_of_its_seed_says_so() {
 
 #[test]
 fn a_mutant_outside_a_higher_order_logic_stays_higher_order() {
-    let text = "(set-logic HO_UFLIA)(declare-fun plus (Int Int) Int)(declare-fun f () (-> Int Int))(declare-fun x () Int)\
+    let text = "(set-logic HO_UF)(declare-fun plus (Int Int) Int)(declare-fun f () (-> Int Int))(declare-fun x () Int)\
                 (assert (< x (+ x x)))(assert (= f (plus 1)))(check-sat)";
     let (seed, settings) = (seed(text), Settings::new(Way::Opfuzz));
     let mut all = seed.one_step(&settings);
