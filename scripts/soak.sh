@@ -2,7 +2,8 @@
 # Runs `fuzz` for a long time with short limits, and watches its process from outside: memory, descriptors, threads, and
 # evaluations per minute. Exit code 1 unless, at the end, memory is at most a tenth higher than after the first quarter, there are
 # no more descriptors and threads than then, and the rate is at least 90 % of that at the start. The rate that counts is by
-# the CPU time of the run and its solvers, because other work on the machine changes the rate by the clock.
+# the CPU time of the run and its solvers, because other work on the machine changes the rate by the clock. The samples and a
+# plot of the memory are written beside the run's folder.
 #
 #   scripts/soak.sh [TIME [DIR [further options of `fuzz`]]]     default: 2h, and a new folder below runs/
 #   scripts/soak.sh --crowded [TIME [DIR [further options]]]     with four jobs per core: each script that was too slow then is
@@ -66,7 +67,7 @@ trap - EXIT
 wait "$process"
 
 failed=0
-python3 - "$samples" "$seconds" <<'PYTHON' || failed=1
+python3 - "$samples" "$seconds" "$folder.memory.svg" <<'PYTHON' || failed=1
 """Judges the samples: each quarter's median against the first one's end."""
 import csv
 import statistics
@@ -79,6 +80,20 @@ rows = [row for row in rows if row["evaluations"] > 0 and row["seconds"] < 0.97 
 if len(rows) < 16:
     sys.exit("soak.sh: too few samples: the run was too short")
 quarter = len(rows) // 4
+top = 5 * (max(row["rss_kb"] for row in rows) // 5000 + 1)
+line = " ".join(f"{60 + 560 * row['seconds'] / length:.0f},{200 - 170 * row['rss_kb'] / 1000 / top:.1f}" for row in rows)
+ticks = "".join(
+    f'<text x="{60 + 140 * at}" y="216" text-anchor="middle">{length / 240 * at:g} min</text>'
+    f'<text x="54" y="{204 - 42.5 * at}" text-anchor="end">{top / 4 * at:g}</text>'
+    f'<path d="M60 {200 - 42.5 * at}h560" stroke="#ddd"/>'
+    for at in range(5)
+)
+with open(sys.argv[3], "w") as figure:
+    figure.write(
+        '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 660 230" font-family="sans-serif" font-size="12">'
+        '<rect width="660" height="230" fill="white"/><text x="60" y="18">Resident memory of the program (MB)</text>'
+        f'{ticks}<polyline points="{line}" fill="none" stroke="#0072b2" stroke-width="2"/></svg>\n'
+    )
 parts = [rows[index * quarter : (index + 1) * quarter] for index in range(4)]
 
 
