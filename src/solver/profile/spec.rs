@@ -75,6 +75,8 @@ impl SolverSpec {
             }
             _ => (path, None),
         };
+        // `absolute` would cut `/z3@8/.` to `/z3@8`, which reads as a version. It keeps a last slash.
+        let path = path.strip_suffix('.').filter(|folder| folder.ends_with('/')).unwrap_or(path);
         // Records are read in other folders than the one in which the path was given.
         let absolute = std::path::absolute(path).map_or_else(|_| path.to_owned(), |path| path.display().to_string());
         SolverSpec { name: absolute, version, options }
@@ -257,6 +259,8 @@ mod tests {
             ("/my solvers/z3", &["--tactic=(then a b)", "x=1"].map(str::to_owned)[..])
         );
         assert_eq!(written.to_string(), "'/my solvers/z3' '--tactic=(then a b)' x=1");
+        let folder = SolverSpec::parse("/z3@8/.").expect("spec");
+        assert_eq!(SolverSpec::parse(&folder.to_string()), Ok(folder));
         for name in ["/a b/z3", "/it's/z3", "/\"q\"/z3", "/back\\slash/z3", "/at@1.2/z3", "/tab\there/z3"] {
             for option in ["", "a b", "it's", "\\", "--x=\"y\"", "*"] {
                 for version in [None, Some(version("4.8.10"))] {
