@@ -284,3 +284,15 @@ fn every_place_gets_a_variable_but_one_for_a_regular_expression() {
     assert!(matches!(study.core.terms.head(arguments[0]), Head::Constant(_)));
     assert_eq!(arguments[1], regex);
 }
+
+#[test]
+fn places_that_take_a_variable_one_at_a_time_but_not_together_keep_their_terms() {
+    let core = script("(assert (= (str.at a b) (str.at a 1)))");
+    let root = core.assertions().next().expect("an assertion");
+    let at = pattern("(define-fun at ((s String) (n Int)) String (str.at s n))");
+    let mut is_slow = |script: &Script| Ok(at.occurs(script));
+    let (sampler, rng) = (Sampler::new(&Fragment::standard()), &mut rng_for(1, 0, 0));
+    let mut study = Study { core, root, sampler, rng, is_slow: &mut is_slow };
+    study.generalised(Symbol::new("known")).expect("no solver");
+    assert_eq!(study.root, root);
+}
