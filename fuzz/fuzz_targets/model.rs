@@ -7,6 +7,7 @@ use mulstringfuzz::semantics::evaluate::{Evaluator, Limits};
 use mulstringfuzz::semantics::{evidence, model};
 use mulstringfuzz::smtlib::dialect::Dialect;
 use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
+use mulstringfuzz::smtlib::sort::Sort;
 
 /// A symbol of each kind.
 const SCRIPT: &str = "(declare-sort A 0)(declare-fun a () A)(declare-fun f (Int) Int)(declare-fun x () Int)
@@ -27,6 +28,10 @@ fuzz_target!(|text: &str| {
             drop(evidence::evidence(&mut evaluator, assertion, 10));
         }
         let written = model::write(&interpretation, &declarations);
+        // A term that the reader kept as text has the sort `?`: that is shown to people, but it is no model.
+        if written.contains(&format!(") {} ", Sort::UNKNOWN)) {
+            continue;
+        }
         let again = match model::read(&written, "written", &script, Dialect::SmtLib26) {
             Ok(again) => again,
             Err(error) => panic!("{error}\n{written}"),
