@@ -80,7 +80,7 @@ rows = [row for row in rows if row["evaluations"] > 0 and row["seconds"] < 0.97 
 if len(rows) < 16:
     sys.exit("soak.sh: too few samples: the run was too short")
 quarter = len(rows) // 4
-top = 5 * (max(row["rss_kb"] for row in rows) // 5000 + 1)
+top = 4 * (max(row["rss_kb"] for row in rows) // 4000 + 1)
 line = " ".join(f"{60 + 560 * row['seconds'] / length:.0f},{200 - 170 * row['rss_kb'] / 1000 / top:.1f}" for row in rows)
 ticks = "".join(
     f'<text x="{60 + 140 * at}" y="216" text-anchor="middle">{length / 240 * at:g} min</text>'
