@@ -18,6 +18,7 @@ use super::counters::Counters;
 use super::error::CoverageError;
 use super::layout::{self, Layout, Place};
 use super::map::CoverageMap;
+use crate::solver::process::patiently;
 
 /// The environment variable that tells the runtime the descriptor's number.
 pub const COUNTERS_VARIABLE: &str = "MULSTRINGFUZZ_COUNTERS";
@@ -63,8 +64,8 @@ impl CounterChannel {
     /// # Errors
     /// [`CoverageError::Channel`] when the system gives no shared memory.
     pub fn new(map: &CoverageMap) -> Result<Self, CoverageError> {
-        let descriptor = memfd_create(c"mulstringfuzz-counters", MFdFlags::MFD_CLOEXEC);
-        let object = File::from(descriptor.map_err(|errno| CoverageError::Channel(errno.into()))?);
+        let descriptor = patiently(|| Ok(memfd_create(c"mulstringfuzz-counters", MFdFlags::MFD_CLOEXEC)?));
+        let object = File::from(descriptor.map_err(CoverageError::Channel)?);
         let mut header = [0u8; 8 * HEADER_NUMBERS];
         header[..8].copy_from_slice(&MAGIC.to_le_bytes());
         header[8..16].copy_from_slice(&map.any_layout().to_le_bytes());
@@ -82,7 +83,7 @@ impl CounterChannel {
     /// # Errors
     /// [`CoverageError::Channel`] when there are no descriptors left.
     pub fn inheritable(&self) -> Result<OwnedFd, CoverageError> {
-        self.object.as_fd().try_clone_to_owned().map_err(CoverageError::Channel)
+        patiently(|| self.object.as_fd().try_clone_to_owned()).map_err(CoverageError::Channel)
     }
 
     /// The environment variable for a process in which the descriptor has the number `inherited`.

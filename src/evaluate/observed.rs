@@ -22,7 +22,7 @@ use crate::coverage::{Counters, LineCounts};
 use crate::smtlib::script::Script;
 use crate::solver::answer::Answer;
 use crate::solver::installed::{RunOptions, Solver};
-use crate::solver::process::{Interrupt, Limits};
+use crate::solver::process::{Interrupt, Limits, patiently};
 use crate::trace::{LineTexts, Trace, TraceLines, read_trace_and_texts};
 
 /// The trace pipe's size, in bytes: the most that an unprivileged process may ask for, so that the solver seldom waits.
@@ -210,7 +210,7 @@ impl Observe {
 
 /// A pipe for a trace: our end, and the solver's.
 fn trace_pipe() -> io::Result<(PipeReader, OwnedFd)> {
-    let (reader, writer) = io::pipe()?;
+    let (reader, writer) = patiently(io::pipe)?;
     // A smaller pipe works too, if the system grants no larger one.
     if let Err(error) = fcntl(&writer, FcntlArg::F_SETPIPE_SZ(PIPE_BYTES)) {
         tracing::debug!(%error, "the trace pipe keeps its default size");

@@ -104,9 +104,7 @@ pub fn remove_printing(script: &mut Script) {
 pub fn without_own_options(script: &Script) -> Option<Script> {
     let mut plain = script.clone();
     // This option decides what `pop` and `reset-assertions` forget.
-    let decides_scopes =
-        |command: &Command| matches!(command, Command::Other(text) if text.as_str().contains(":global-declarations"));
-    plain.commands.retain(|command| !is_option_of_solver(command) || decides_scopes(command));
+    plain.commands.retain(|command| !is_option_of_solver(command) || command.sets_global_declarations().is_some());
     for command in &mut plain.commands {
         if matches!(command, Command::Other(text) if text.as_str().starts_with(CHECK_SAT_USING)) {
             *command = Command::CheckSat;

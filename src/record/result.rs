@@ -1,8 +1,8 @@
 //! What a run ends with: its population as scripts, the front, the coverage of the archive, the summary.
 
 use std::collections::BTreeMap;
-use std::fs;
-use std::io;
+use std::fs::{self, File};
+use std::io::{self, Write};
 use std::path::Path;
 
 use super::directory::{RunDirectory, names};
@@ -47,8 +47,12 @@ fn replace_population(directory: &RunDirectory, population: &BTreeMap<String, St
         remove(&new)?;
         fs::create_dir_all(&new)?;
         for (name, script) in population {
-            fs::write(new.join(name), script)?;
+            let mut file = File::create(new.join(name))?;
+            file.write_all(script.as_bytes())?;
+            file.sync_all()?;
         }
+        // The summary promises that all is there, also after a power cut.
+        File::open(&new)?.sync_all()?;
         remove(&folder)?;
         fs::rename(&new, &folder)
     };

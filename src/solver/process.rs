@@ -16,6 +16,7 @@ mod inherited;
 mod interrupt;
 mod oom;
 mod scratch;
+mod shortage;
 mod spawn;
 mod status;
 
@@ -38,6 +39,7 @@ use group::Group;
 pub use inherited::inherited_limits_below;
 pub use interrupt::Interrupt;
 pub use scratch::Scratch;
+pub use shortage::patiently;
 
 /// When a run's CPU clocks are looked at first.
 const FIRST_LOOK: Duration = Duration::from_millis(1);

@@ -70,7 +70,7 @@ impl Brand {
 
     /// Whether the process that ran this is dead.
     pub(super) fn is_abandoned(self) -> bool {
-        Status::of(self.owner()).is_none_or(|owner| owner.is_dead)
+        Status::has_ended(self.owner())
     }
 }
 

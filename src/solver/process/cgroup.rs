@@ -115,10 +115,9 @@ impl Parent {
     /// Ends the groups of processes of ours that were killed before they could do so.
     fn end_abandoned(&self) {
         let owner = |folder: &Path| folder.file_name()?.to_str()?.strip_prefix(PREFIX)?.split('-').next()?.parse().ok();
-        let is_dead = |pid| Status::of(pid).is_none_or(|status| status.is_dead);
         for folder in subgroups(&self.folder) {
             // The lock as well as the number: in another container, the number means another process.
-            if owner(&folder).is_some_and(is_dead)
+            if owner(&folder).is_some_and(Status::has_ended)
                 && let Some(_held) = locked(&folder)
             {
                 end(&folder);

@@ -20,6 +20,7 @@ use nix::unistd::{Pid, pipe2};
 use super::brand::Brand;
 use super::cgroup::Cgroup;
 use super::clone::clone;
+use super::shortage::patiently;
 use super::{Command, Limits, Observer, ProcessError};
 
 /// Seconds beyond the limit at which the kernel stops a process by itself: a backstop, since `RLIMIT_CPU` counts whole
@@ -57,35 +58,11 @@ struct Plan {
     /// The first number above every target, where sources are moved to so that no target overwrites one.
     first_free: RawFd,
     rlimits: Rlimits,
+    /// Whether the kernel should kill it first when memory runs out: true of solvers, which have a memory limit.
+    is_expendable: bool,
     parent: libc::pid_t,
     /// The error number of what failed; 0 while nothing has. Shared with us, who read it when `clone` returns.
     failure: AtomicI32,
-}
-
-/// How often, and after what pause first, a start is tried that fails for want of something that others give back: each
-/// pause is twice the one before, 13 s in all.
-const WANT_ATTEMPTS: u32 = 8;
-const WANT_PAUSE: Duration = Duration::from_millis(100);
-
-/// Whether an error is one of want: of processes, memory, descriptors.
-fn is_want(error: &io::Error) -> bool {
-    matches!(error.raw_os_error(), Some(libc::EAGAIN | libc::ENOMEM | libc::EMFILE | libc::ENFILE))
-}
-
-/// Does what may fail for want of something, until it succeeds or has been tried long enough.
-fn patiently<T>(mut start: impl FnMut() -> io::Result<T>) -> io::Result<T> {
-    let mut pause = WANT_PAUSE;
-    for _ in 1..WANT_ATTEMPTS {
-        match start() {
-            Err(error) if is_want(&error) => {
-                tracing::warn!(%error, "a process cannot be started now: it is tried again");
-                std::thread::sleep(pause);
-                pause *= 2;
-            }
-            done => return done,
-        }
-    }
-    start()
 }
 
 /// Starts `command` in a new process group and in `cgroup`, and has it bear `brand`.
@@ -109,9 +86,8 @@ pub(super) fn spawn(
     let (null, [(stdout, stdout_child), (stderr, stderr_child)]) = patiently(streams).map_err(failed)?;
     let mut descriptors = vec![(null.as_raw_fd(), 0), (stdout_child.as_raw_fd(), 1), (stderr_child.as_raw_fd(), 2)];
     descriptors.extend(command.inherited.iter().map(|(number, descriptor)| (descriptor.as_raw_fd(), *number)));
-    let rlimits = rlimits(limits, brand);
     for attempt in 1.. {
-        match start(&texts, descriptors.clone(), rlimits, cgroup) {
+        match start(&texts, descriptors.clone(), limits, brand, cgroup) {
             Ok((pid, pidfd)) => return Ok(Child { pid, pidfd, stdout, stderr, observer: command.observer }),
             // The executable has just been written, and a child that another thread is starting still holds it open.
             Err(error) if error.raw_os_error() == Some(libc::ETXTBSY) && attempt < BUSY_ATTEMPTS => {
@@ -138,7 +114,8 @@ fn streams() -> io::Result<(std::fs::File, [(OwnedFd, OwnedFd); 2])> {
 fn start(
     texts: &Texts,
     mut descriptors: Vec<(RawFd, RawFd)>,
-    rlimits: Rlimits,
+    limits: &Limits,
+    brand: Option<Brand>,
     cgroup: Option<&Cgroup>,
 ) -> io::Result<(Pid, OwnedFd)> {
     let plan = Plan {
@@ -149,7 +126,8 @@ fn start(
         first_free: descriptors.iter().map(|(_, target)| target + 1).max().unwrap_or(3),
         descriptor_count: descriptors.len(),
         descriptors: descriptors.as_mut_ptr(),
-        rlimits,
+        rlimits: rlimits(limits, brand),
+        is_expendable: limits.memory_bytes != u64::MAX,
         parent: libc::pid_t::try_from(std::process::id()).unwrap_or(0),
         failure: AtomicI32::new(0),
     };
@@ -290,9 +268,9 @@ unsafe fn prepare(plan: &Plan) {
         }
         for (resource, limit) in &plan.rlimits {
             lower(*resource, *limit);
-            if *resource == libc::RLIMIT_AS && limit.rlim_max != libc::RLIM_INFINITY {
-                volunteer_for_the_oom_killer();
-            }
+        }
+        if plan.is_expendable {
+            volunteer_for_the_oom_killer();
         }
         if !plan.folder.is_null() {
             check(libc::chdir(plan.folder));
@@ -342,25 +320,5 @@ unsafe fn lower(resource: libc::__rlimit_resource_t, wanted: libc::rlimit) {
             limit.rlim_cur = wanted.rlim_cur.min(limit.rlim_max);
             libc::setrlimit(resource, &raw const limit);
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_start_that_fails_for_want_of_something_is_tried_again_and_another_one_is_not() {
-        let mut tries = 0;
-        let mut failing = |errno, until| {
-            tries = 0;
-            let result = patiently(|| {
-                tries += 1;
-                if tries < until { Err(io::Error::from_raw_os_error(errno)) } else { Ok(()) }
-            });
-            (result.is_ok(), tries)
-        };
-        assert_eq!(failing(libc::EAGAIN, 3), (true, 3));
-        assert_eq!(failing(libc::ENOENT, 3), (false, 1));
     }
 }

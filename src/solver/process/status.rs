@@ -41,6 +41,11 @@ impl Status {
             resident_bytes: field(24)? * per(SysconfVar::PAGE_SIZE)?,
         })
     }
+
+    /// Whether no living process has this number.
+    pub(super) fn has_ended(pid: i32) -> bool {
+        Status::of(pid).is_none_or(|status| status.is_dead)
+    }
 }
 
 /// What stands behind a name with a colon in `/proc/self/status`.
