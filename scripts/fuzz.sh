@@ -3,6 +3,7 @@
 #   scripts/fuzz.sh [TARGET [SECONDS [LIBFUZZER-ARGUMENT…]]]   one target, or each, for SECONDS (default: 60)
 #   scripts/fuzz.sh SECONDS                                    each target for SECONDS
 #   scripts/fuzz.sh --ci                                       each target for 30 s from its seeds alone, on all cores
+#   scripts/fuzz.sh --build                                    only builds the targets
 # Findings go to fuzz/artifacts/TARGET; `scripts/fuzz.sh TARGET 0 FILE` reproduces one.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -88,6 +89,7 @@ scratch=$(mktemp -d -p "$([ -w /dev/shm ] && echo /dev/shm || echo /tmp)" mulstr
 trap 'rm -rf "$scratch"' EXIT
 
 build
+[ "${1:-}" != --build ] || exit 0
 if [ "${1:-}" = --ci ]; then
     # A corpus of its own: the same start whatever was found before.
     corpora=$scratch/corpora

@@ -2,13 +2,25 @@
 # Installs what the tests need (build tools, a browser and Slurm from Debian, solvers from PyPI, the instrumented Z3) and
 # runs all tests. The instrumented build takes some 13 minutes on two cores the first time. It and the solvers stay in the
 # user's cache folder, so later runs start at once.
-#   scripts/test.sh --coverage   also counts which of our own lines the tests execute, and prints a table of them
+#   --coverage         also counts which of our own lines the tests execute, and prints a table of them
+#   --beside COMMAND   runs COMMAND while the tests run, on the CPU time that they leave; it must succeed, too
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
+coverage=false
+beside=true
+while [ $# -gt 0 ]; do
+    case $1 in
+    --coverage) coverage=true ;;
+    --beside) beside=${2:?test.sh: --beside needs a command} && shift ;;
+    *) echo "test.sh: the options are --coverage and --beside COMMAND, not $1" >&2 && exit 2 ;;
+    esac
+    shift
+done
+
 scripts/requirements.sh --tests
 target=$(realpath -m "${CARGO_TARGET_DIR:-target}")
-if [ "${1:-}" = --coverage ]; then
+if $coverage; then
     rm -rf "$target/coverage"
     mkdir -p "$target/coverage"
     # All processes of one program add to one file.
@@ -37,9 +49,24 @@ fi
 trap 'rm -f "$log"' EXIT
 tail -n 5 "$log"
 
-cargo test --locked --no-fail-fast
-if [ "${1:-}" = --coverage ]; then
+if $coverage; then
     cargo test --locked --no-run --message-format=json --quiet |
         sed -n 's/.*"executable":"\([^"]*\)".*/\1/p' >"$target/coverage/programs"
-    scripts/coverage.sh
 fi
+
+# Cargo locks its folder while it builds, but not while tests run: the pause lets the tests go first.
+(sleep 5 && exec env -u RUSTC_WORKSPACE_WRAPPER -u LLVM_PROFILE_FILE nice -n 19 bash -c "$beside") >"$log" 2>&1 &
+other=$!
+failed=0
+cargo test --locked --no-fail-fast || failed=1
+echo "test.sh: the tests ended after $((SECONDS / 60)) minutes"
+if $coverage && [ "$failed" = 0 ]; then
+    scripts/coverage.sh || failed=1
+fi
+wait "$other" || failed=2
+cat "$log"
+case $failed in
+1) echo "test.sh: the tests failed; see above" >&2 ;;
+2) echo "test.sh: this failed: $beside" >&2 ;;
+esac
+[ "$failed" = 0 ]
