@@ -247,7 +247,9 @@ fn a_script_with_two_defects_is_peeled_and_shows_both() {
             command.arg("--known").arg(known);
         }
         let output = command.output().expect("the program starts");
-        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        let told = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.success(), "{told}");
+        assert!(!known.is_empty() || told.contains("confirmation 2 of 2, "), "{told}");
         serde_json::from_slice(&output.stdout).expect("JSON")
     };
     let out = folder.path().join("triage");

@@ -39,7 +39,26 @@ pub fn print(script: &Script, dialect: Dialect, options: &PrintOptions) -> Resul
 
 /// The line of the first assertion of a script that was printed; empty if there is none.
 pub fn first_assertion(text: &str) -> &str {
-    text.lines().find(|line| line.starts_with("(assert")).unwrap_or_default()
+    assertion_lines(text).next().unwrap_or_default()
+}
+
+/// The assertions of a printed script on one line: the first, and as many more as fit into 100 bytes. `…` stands for the rest.
+pub fn assertions_in_brief(text: &str) -> String {
+    const MOST_BYTES: usize = 100;
+    let mut brief = first_assertion(text).to_owned();
+    for line in assertion_lines(text).skip(1) {
+        brief.push(' ');
+        if brief.len() + line.len() > MOST_BYTES {
+            brief.push('…');
+            break;
+        }
+        brief.push_str(line);
+    }
+    brief
+}
+
+fn assertion_lines(text: &str) -> impl Iterator<Item = &str> {
+    text.lines().filter(|line| line.starts_with("(assert"))
 }
 
 /// Appends a script to `out`, as [`print()`] writes it.

@@ -8,7 +8,7 @@ use super::expenses::{Expense, told};
 use super::report::{Defect, Like};
 use super::severity::Severity;
 use crate::markdown::{cell, code, plain};
-use crate::smtlib::printer::first_assertion;
+use crate::smtlib::printer::assertions_in_brief;
 
 /// The result of a triage: `triage.json`.
 #[derive(Debug, Default, Serialize)]
@@ -161,7 +161,7 @@ impl Triage {
         if !self.defects.is_empty() {
             writeln!(
                 out,
-                "| defect | class | times slower | complexity | bytes | instances | probably | first line |"
+                "| defect | class | times slower | complexity | bytes | instances | probably | assertions |"
             )?;
             writeln!(out, "| ---: | --- | ---: | ---: | ---: | ---: | --- | --- |")?;
         }
@@ -250,7 +250,7 @@ fn write_row(out: &mut String, defect: &Defect) -> fmt::Result {
     let Severity { ratio, complexity, members, .. } = defect.severity;
     let times = if ratio > 0.0 { format!("> {ratio:.0}") } else { "-".to_owned() };
     let like = defect.like.as_ref().map_or_else(|| "-".to_owned(), |like| format!("{:03}", like.number));
-    let line = code(&cell(first_assertion(&defect.instance)));
+    let line = code(&cell(&assertions_in_brief(&defect.instance)));
     writeln!(
         out,
         "| {:03} | {} | {times} | {complexity} | {} | {members} | {like} | {line} |",
@@ -289,7 +289,7 @@ mod tests {
         insta::assert_snapshot!(triage.markdown(), @r"
         # 2 distinct defects in 6 instances: none confirmed, 1 confirmed by the run alone, 1 probably the same as an earlier one (not finished)
 
-        | defect | class | times slower | complexity | bytes | instances | probably | first line |
+        | defect | class | times slower | complexity | bytes | instances | probably | assertions |
         | ---: | --- | ---: | ---: | ---: | ---: | --- | --- |
         | 001 | by the run | - | 3 | 14 | 1 | - | `(assert true)` |
         | 002 | not tried | - | 3 | 14 | 1 | 001 | `(assert true)` |

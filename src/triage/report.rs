@@ -173,7 +173,7 @@ impl Defect {
     }
 
     /// The word for what is known of it: its class, or that only a run has confirmed it, or that nobody tried.
-    pub(super) fn label(&self) -> &'static str {
+    pub fn label(&self) -> &'static str {
         match (&self.confirmed, &self.not_confirmed) {
             (None, _) if self.confirmed_by_run => "by the run",
             (None, None) => "not tried",

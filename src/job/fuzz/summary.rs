@@ -10,7 +10,7 @@ use crate::record::format::{Aftermath, Summary};
 use crate::record::names;
 use crate::report::study::{Distinct, Triaged};
 use crate::shell::quote;
-use crate::smtlib::printer::first_assertion;
+use crate::smtlib::printer::assertions_in_brief;
 
 /// Seconds of a run before which a rate would say nothing.
 const LEAST_RATED: f64 = 1.0;
@@ -89,7 +89,7 @@ impl Fuzzed {
         Some(format!("triage: {distinct} confirmed{untried}, see {}", self.root.join(triage.as_ref()?).display()))
     }
 
-    /// A line for each confirmed distinct defect: its number, its first assertion, and the file of its reduced instance.
+    /// A line for each confirmed distinct defect: its number, its assertions, and the file of its reduced instance.
     fn each_distinct(&self) -> Vec<String> {
         let folder = self.root.join(names::TRIAGE);
         // A list that cannot be read has been told of before.
@@ -99,12 +99,12 @@ impl Fuzzed {
             .iter()
             .take(MOST_LISTED)
             .map(|defect| {
-                let assertion = first_assertion(&defect.instance);
+                let assertions = assertions_in_brief(&defect.instance);
                 let home = |name: &str| self.root.join(names::DEFECTS).join(name).join(names::REDUCED);
                 let own = defect.members.iter().map(|member| home(&member.name)).find(|file| file.is_file());
                 let cluster = || folder.join(format!("clusters/{:03}", defect.number)).join(names::REDUCED);
                 let file = own.unwrap_or_else(cluster);
-                format!("  {:03} {assertion} {}", defect.number, file.display())
+                format!("  {:03} {assertions} {}", defect.number, file.display())
             })
             .collect();
         let more = confirmed.len().saturating_sub(MOST_LISTED);
@@ -248,12 +248,16 @@ mod tests {
     }
 
     #[test]
-    fn each_distinct_defect_is_named_with_its_first_assertion_and_its_file() {
+    fn each_distinct_defect_is_named_with_its_assertions_and_its_file() {
         let root = tempfile::tempdir().expect("a folder");
+        let long = "c".repeat(60);
+        let instance = format!(
+            "(declare-fun a () String)\n(assert (= a \"b\"))\n(assert true)\n(assert (= a \"{long}\"))\n(assert false)\n(check-sat)\n"
+        );
         let defect = |number: usize, is_confirmed: bool| {
             serde_json::json!({
                 "number": number, "severity": { "class": 0, "ratio": 0.0, "complexity": 1 }, "members": [],
-                "instance": "(declare-fun a () String)\n(assert (= a \"b\"))\n(check-sat)\n",
+                "instance": instance,
                 "confirmed_by_run": is_confirmed,
             })
         };
@@ -264,6 +268,6 @@ mod tests {
         fs::write(folder.join("triage.json"), list.to_string()).expect("a file");
         let ended = fuzzed(&summary(), root.path(), false);
         let file = folder.join("clusters/001/reduced.smt2");
-        assert_eq!(ended.each_distinct(), [format!("  001 (assert (= a \"b\")) {}", file.display())]);
+        assert_eq!(ended.each_distinct(), [format!("  001 (assert (= a \"b\")) (assert true) … {}", file.display())]);
     }
 }

@@ -12,7 +12,7 @@ use super::hints::Hints;
 use super::investigation::Investigated;
 use super::reductions::{Group, INTERNAL_ERRORS, Slowed};
 use super::{Extent, LIST, REPORT};
-use crate::console::say;
+use crate::console::{progress, say};
 use crate::exit::NotWritten;
 use crate::isolate::isolated;
 use crate::job::place::remove_folder;
@@ -125,6 +125,7 @@ impl<'a> Progress<'a> {
                     continue;
                 }
             }
+            progress!("confirmation {}: {}", self.position(index), self.found[index].defect.label());
             index += 1;
             if !self.had_list {
                 // If the program is killed now, this is what it leaves.
@@ -132,6 +133,12 @@ impl<'a> Progress<'a> {
             }
         }
         Ok(())
+    }
+
+    /// `2 of 5, NAME`: a defect is named after its instance here, because its number is not settled yet.
+    fn position(&self, index: usize) -> String {
+        let name = &self.raws[self.found[index].chosen.raw].instance.name;
+        format!("{} of {}, {name}", index + 1, self.found.len())
     }
 
     /// The patterns of all other defects, and those that the user has named.
@@ -162,6 +169,7 @@ impl<'a> Progress<'a> {
                 self.unexplained = true;
                 break;
             }
+            progress!("explaining {}", self.position(index));
             let found = &mut self.found[index];
             match isolated(|| self.bench.complete(found)) {
                 Ok(result) => result?,
