@@ -372,6 +372,13 @@ fn spawned(mut command: Command) -> Child {
     command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts")
 }
 
+/// A program that is to hear `SIGHUP`. Under `nohup` it would inherit that the tests ignore it, and never end.
+fn hearing_hangups(program: impl AsRef<std::ffi::OsStr>) -> Command {
+    let mut command = Command::new("env");
+    command.arg("--default-signal=HUP").arg(program);
+    command
+}
+
 fn wait_until(what: &str, mut is_so: impl FnMut() -> bool) {
     let begun = Instant::now();
     while !is_so() {
@@ -423,7 +430,9 @@ fn a_signal_ends_a_run_with_its_results_and_a_second_one_at_once() {
         for times in [1, 2] {
             let name = format!("{signal}-{times}");
             let arguments = SEARCH.replace("--generations 2", "--generations 4000");
-            let child = spawned(program(folder, &format!("{arguments} --out {name}")));
+            let mut command = hearing_hangups(env!("CARGO_BIN_EXE_mulstringfuzz"));
+            command.current_dir(folder).args(arguments.split_whitespace()).args(["--out", &name]);
+            let child = spawned(command);
             wait_until("an evaluation", || evaluated(&folder.join(&name)).len() > 1);
             let process = Pid::from_raw(i32::try_from(child.id()).expect("a number"));
             for _ in 0..times {
@@ -466,7 +475,7 @@ fn deaf() {
 fn a_second_signal_ends_a_process_that_the_first_did_not() {
     for (signal, code) in [(Signal::SIGINT, 130), (Signal::SIGTERM, 143), (Signal::SIGHUP, 129)] {
         let folder = place("");
-        let mut command = Command::new(std::env::current_exe().expect("our own path"));
+        let mut command = hearing_hangups(std::env::current_exe().expect("our own path"));
         command.args(["deaf", "--exact"]).env(DEAF, folder.path());
         let mut child = spawned(command);
         for sign in ["ready", "told"] {
@@ -495,7 +504,7 @@ fn a_run_whose_terminal_is_closed_ends_with_its_results() {
     let folder = place("");
     let folder = folder.path();
     let arguments = SEARCH.replace("--generations 2", "--generations 4000").replace("--quiet", "--out run");
-    let mut command = Command::new("python3");
+    let mut command = hearing_hangups("python3");
     command.args(["-c", CLOSES_THE_TERMINAL, env!("CARGO_BIN_EXE_mulstringfuzz")]).args(arguments.split_whitespace());
     command.current_dir(folder).env("TERM", "xterm");
     let ended = output(command);
