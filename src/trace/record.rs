@@ -70,12 +70,17 @@ impl Trace {
         }
         let hashes: Vec<u64> = hashes.as_chunks::<8>().0.iter().map(|hash| u64::from_le_bytes(*hash)).collect();
         let tokens: Vec<u32> = tokens.as_chunks::<4>().0.iter().map(|token| u32::from_le_bytes(*token)).collect();
-        if tokens.iter().any(|&token| token as usize >= distinct) {
+        if distinct_in_order(&tokens) != Some(distinct) {
             return Err(TraceDamaged);
         }
         let trace = Trace::from_interned(tokens, hashes);
         if trace.dictionary.is_sorted_by(|left, right| left < right) { Ok(trace) } else { Err(TraceDamaged) }
     }
+}
+
+/// How many distinct tokens there are, if they are numbered in the order of their first occurrence.
+fn distinct_in_order(tokens: &[u32]) -> Option<usize> {
+    tokens.iter().map(|&token| token as usize).try_fold(0, |seen, token| (token <= seen).then(|| seen.max(token + 1)))
 }
 
 fn take_length(bytes: &[u8]) -> Result<(usize, &[u8]), TraceDamaged> {
@@ -89,6 +94,22 @@ mod tests {
 
     use super::super::{TraceLines, read_trace};
     use super::*;
+
+    #[test]
+    fn a_record_has_the_hashes_of_its_lines_and_no_others() {
+        let lines = |hashes: &[u64], tokens: &[u32]| {
+            let lengths = [hashes.len() as u64, tokens.len() as u64];
+            let mut plain: Vec<u8> = lengths.iter().chain(hashes).flat_map(|number| number.to_le_bytes()).collect();
+            plain.extend(tokens.iter().flat_map(|token| token.to_le_bytes()));
+            Trace::decode(&zstd::bulk::compress(&plain, 1).expect("compressible")).map(|trace| trace.len())
+        };
+        assert_eq!(lines(&[9, 7], &[0, 1, 0]), Ok(3));
+        assert_eq!(lines(&[9, 7], &[]), Err(TraceDamaged));
+        assert_eq!(lines(&[9, 7], &[0, 0]), Err(TraceDamaged));
+        assert_eq!(lines(&[9, 7], &[1, 1]), Err(TraceDamaged));
+        assert_eq!(lines(&[9, 7], &[0, 1, 2]), Err(TraceDamaged));
+        assert_eq!(lines(&[9, 9], &[0, 1]), Err(TraceDamaged));
+    }
 
     proptest! {
         #[test]
