@@ -123,7 +123,7 @@ impl<'a> Search<'a> {
         if bindings.numerals[variable].is_some() {
             return self.bind_numerals(variable + 1, bindings);
         }
-        let in_parameter = self.signature.parameters.iter().any(|pattern| mentions(pattern, variable));
+        let in_parameter = self.signature.parameters.iter().any(|pattern| pattern.mentions(variable));
         let candidates: Vec<u32> = if in_parameter {
             self.widths.to_vec()
         } else {
@@ -132,17 +132,13 @@ impl<'a> Search<'a> {
         let free = self.widths.is_empty() || self.signature.conditions.is_empty() && !in_parameter;
         for numeral in candidates {
             // An index that no sort bounds (`re.loop`, `rotate_left`) stays small.
-            if free && numeral > LARGEST_FREE_INDEX && !self.result_mentions(variable) {
+            if free && numeral > LARGEST_FREE_INDEX && !self.signature.result.mentions(variable) {
                 break;
             }
             let mut bindings = bindings.clone();
             bindings.numerals[variable] = Some(numeral);
             self.bind_numerals(variable + 1, &bindings);
         }
-    }
-
-    fn result_mentions(&self, variable: usize) -> bool {
-        mentions(&self.signature.result, variable)
     }
 
     fn finish(&mut self, bindings: &Bindings<'a>) {
@@ -174,15 +170,5 @@ impl<'a> Search<'a> {
             minimum: signature.minimum_arguments,
             maximum: signature.maximum_arguments(),
         });
-    }
-}
-
-fn mentions(pattern: &SortPattern, variable: usize) -> bool {
-    match pattern {
-        SortPattern::Sort(_) | SortPattern::Variable(_) => false,
-        SortPattern::Application { indices, arguments, .. } => {
-            indices.iter().any(|index| index.mentions(variable))
-                || arguments.iter().any(|argument| mentions(argument, variable))
-        }
     }
 }

@@ -128,6 +128,17 @@ impl Bindings<'_> {
 }
 
 impl SortPattern {
+    /// Whether the numeral variable occurs in an index of this sort or of its arguments.
+    pub(super) fn mentions(&self, variable: usize) -> bool {
+        match self {
+            SortPattern::Sort(_) | SortPattern::Variable(_) => false,
+            SortPattern::Application { indices, arguments, .. } => {
+                indices.iter().any(|index| index.mentions(variable))
+                    || arguments.iter().any(|argument| argument.mentions(variable))
+            }
+        }
+    }
+
     /// The sort, if the pattern has no variables.
     pub fn ground(&self) -> Option<Sort> {
         match self {

@@ -5,8 +5,13 @@ use super::super::lexer::line_and_column;
 use super::super::sort::Sort;
 use super::super::symbol::Symbol;
 use super::expression::{Expression, Fault, expressions};
-use super::pattern::{Condition, IndexPattern, MAX_VARIABLES, SortPattern};
+use super::pattern::{Condition, IndexPattern, SortPattern};
 use super::{Associativity, Form, Signature, SortDeclaration, Spelling, Table};
+
+/// How many variables of each kind an operator may have. Generators try every combination of their values.
+const MAX_OPERATOR_VARIABLES: usize = 4;
+/// How many numeral variables may occur in no parameter, like the two of `extract`: each has up to a thousand values.
+const MAX_FREE_NUMERALS: usize = 2;
 
 /// What is wrong with a theory file, and where.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -316,8 +321,12 @@ fn check(form: &Expression<'_>, signature: &Signature) -> Result<(), Fault> {
     if signature.associativity.is_some() && signature.parameters.len() != 2 {
         return form.fault("an associative, chainable or pairwise operator has two parameters");
     }
-    if signature.variables.len() > MAX_VARIABLES || signature.index_variables.len() > MAX_VARIABLES {
-        return form.fault(format!("a signature has at most {MAX_VARIABLES} variables of each kind"));
+    if signature.variables.len() > MAX_OPERATOR_VARIABLES || signature.index_variables.len() > MAX_OPERATOR_VARIABLES {
+        return form.fault(format!("a signature has at most {MAX_OPERATOR_VARIABLES} variables of each kind"));
+    }
+    let is_free = |&variable: &usize| !signature.parameters.iter().any(|parameter| parameter.mentions(variable));
+    if (0..signature.index_variables.len()).filter(is_free).count() > MAX_FREE_NUMERALS {
+        return form.fault(format!("at most {MAX_FREE_NUMERALS} numeral variables may occur in no parameter's sort"));
     }
     Ok(())
 }

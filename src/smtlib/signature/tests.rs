@@ -138,4 +138,6 @@ fn a_broken_theory_file_is_refused_with_its_place() {
     let deep = format!("(f {}", "(Seq ".repeat(100_000));
     insta::assert_snapshot!(broken(&deep), @"mine.smt2:1:499: lists nest deeper than 100");
     insta::assert_snapshot!(broken("(f Int :chainable)"), @"mine.smt2:1:1: an associative, chainable or pairwise operator has two parameters");
+    insta::assert_snapshot!(broken("((_ f i j k) Int Bool)"), @"mine.smt2:1:1: at most 2 numeral variables may occur in no parameter's sort");
+    insta::assert_snapshot!(broken("(par (A B C D E) (f A B C D E Bool))"), @"mine.smt2:1:18: a signature has at most 4 variables of each kind");
 }

@@ -2,7 +2,8 @@
 ;
 ; How these files are written: one line per operator and signature, `(name parameter… result attribute…)`, after
 ; Fig. 4 of the TypeFuzz paper; `par` binds sort variables, `(_ name i …)` is an indexed operator, and a symbol in the
-; index of a sort is a numeral variable. Attributes:
+; index of a sort is a numeral variable. A line has at most four variables of each kind, and at most two numeral variables
+; that occur in no parameter. Attributes:
 ;   :left-assoc :right-assoc :chainable :pairwise  as in SMT-LIB
 ;   :spelling-2.0 S  :spelling-2.5 S               how older dialects write it (`none`: they cannot); S is a name, or a
 ;                                                  form: `(N 1 0)` swaps the arguments, `(N 0 i j)` has the indices last
