@@ -15,12 +15,8 @@ pub(super) const UNFINISHED: &str = ".new";
 /// # Errors
 /// [`RecordError::Write`]; the old content stays.
 pub fn write_atomically(path: &Path, content: &[u8]) -> Result<(), RecordError> {
-    let mut name = path.file_name().unwrap_or_default().to_owned();
-    name.push(UNFINISHED);
-    let new = path.with_file_name(name);
-    let written = File::create(&new)
-        .and_then(|mut file| file.write_all(content).and_then(|()| file.sync_all()))
-        .and_then(|()| std::fs::rename(&new, path));
+    let new = unfinished(path);
+    let written = write_synced(&new, content).and_then(|()| std::fs::rename(&new, path));
     if let Err(source) = written {
         // The half-written file is of no use to anybody; that it cannot be removed either changes nothing.
         drop(std::fs::remove_file(&new));
@@ -39,13 +35,25 @@ pub fn write_atomically(path: &Path, content: &[u8]) -> Result<(), RecordError> 
 /// # Errors
 /// [`RecordError::Write`]
 pub fn can_write(path: &Path) -> Result<(), RecordError> {
-    let mut name = path.file_name().unwrap_or_default().to_owned();
-    name.push(UNFINISHED);
-    let new = path.with_file_name(name);
+    let new = unfinished(path);
     if path.is_dir() {
         return Err(RecordError::write(path)(std::io::ErrorKind::IsADirectory.into()));
     }
     File::create(&new).and_then(|_| std::fs::remove_file(&new)).map_err(RecordError::write(path))
+}
+
+/// Where the new content of a file is written first.
+fn unfinished(path: &Path) -> PathBuf {
+    let mut name = path.file_name().unwrap_or_default().to_owned();
+    name.push(UNFINISHED);
+    path.with_file_name(name)
+}
+
+/// Writes a file and waits until its content is on the disk.
+pub(super) fn write_synced(path: &Path, content: &[u8]) -> std::io::Result<()> {
+    let mut file = File::create(path)?;
+    file.write_all(content)?;
+    file.sync_all()
 }
 
 /// A file that only grows. Every append is one unbuffered write; one that fails is taken back.

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
-use std::io::{self, Write};
+use std::io;
 use std::path::Path;
 
 use super::directory::{RunDirectory, names};
 use super::error::RecordError;
+use super::file::write_synced;
 use super::format::{CoverageRow, FrontRow, Summary};
 use super::table;
 
@@ -47,9 +48,7 @@ fn replace_population(directory: &RunDirectory, population: &BTreeMap<String, St
         remove(&new)?;
         fs::create_dir_all(&new)?;
         for (name, script) in population {
-            let mut file = File::create(new.join(name))?;
-            file.write_all(script.as_bytes())?;
-            file.sync_all()?;
+            write_synced(&new.join(name), script.as_bytes())?;
         }
         // The summary promises that all is there, also after a power cut.
         File::open(&new)?.sync_all()?;
