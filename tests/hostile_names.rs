@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
-use shell_solver::solver_that;
+use shell_solver::{EXPERIMENT, solver_that};
 
 /// A tag, a link, and two commands that leave a file in the folder where they run.
 const EVIL: &str = "<evil>[a](evil)$(touch broken)`touch broken`";
@@ -35,6 +35,14 @@ fn markup_in(page: &str, folder: &Path) -> Vec<String> {
         }
     }
     found
+}
+
+/// Runs the program with the words of `verb`, followed by `names` as they are.
+fn succeed(folder: &Path, verb: &str, names: &[String]) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
+    command.current_dir(folder).args(verb.split_whitespace()).args(names);
+    let ended = command.output().expect("the program starts");
+    assert!(ended.status.success(), "{verb}: {}", String::from_utf8_lossy(&ended.stderr));
 }
 
 #[test]
@@ -72,13 +80,20 @@ fn hostile_text_stays_text_in_every_file_that_is_written() {
         ("matrix", format!("matrix seeds {both}")),
         ("report", "report".to_owned()),
     ] {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
-        command
-            .current_dir(folder)
-            .args(verb.split_whitespace())
-            .args((name == "report").then(|| format!("run{EVIL}")));
-        let ended = command.args(["--out", &format!("{name}{EVIL}")]).output().expect("the program starts");
-        assert!(ended.status.success(), "{verb}: {}", String::from_utf8_lossy(&ended.stderr));
+        let input = (name == "report").then(|| format!("run{EVIL}"));
+        let names: Vec<String> = input.into_iter().chain(["--out".to_owned(), format!("{name}{EVIL}")]).collect();
+        succeed(folder, &verb, &names);
+    }
+
+    let arms = format!("name = \"only\", label = \"{EVIL}\" }}, {{ name = \"second\", label = \"2{EVIL}\"");
+    let experiment = EXPERIMENT
+        .replace("Tiny", EVIL)
+        .replace("name = \"only\"", &arms)
+        .replace("[\"results\"]", "[\"results\", \"comparison\", \"relative\"]")
+        .replace("\"1s\"", "\"80ms\"");
+    fs::write(folder.join("tiny.toml"), experiment).expect("a file");
+    for verb in ["experiment run tiny.toml --profiles own.toml --out", "experiment tables --out", "report"] {
+        succeed(folder, verb, &[format!("experiment{EVIL}")]);
     }
 
     let (mut pages, mut wrong) = (0, Vec::new());

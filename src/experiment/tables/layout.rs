@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use crate::markdown::plain_cell;
+use crate::markdown::{plain, plain_cell};
 use crate::number;
 
 /// A table.
@@ -111,7 +111,7 @@ fn markdown(table: &Table) -> String {
     let width = |column: usize| all.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).max(3);
     let widths: Vec<usize> = (0..table.headings.len()).map(width).collect();
     let mut text = String::new();
-    add!(text, "### {}\n", table.title);
+    add!(text, "### {}\n", plain(&table.title));
     if !table.note.is_empty() {
         add!(text, "{}\n", table.note);
     }
