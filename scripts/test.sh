@@ -8,7 +8,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 coverage=false
-beside=true
+beside=
 while [ $# -gt 0 ]; do
     case $1 in
     --coverage) coverage=true ;;
@@ -54,19 +54,27 @@ if $coverage; then
         sed -n 's/.*"executable":"\([^"]*\)".*/\1/p' >"$target/coverage/programs"
 fi
 
-# Cargo locks its folder while it builds, but not while tests run: the pause lets the tests go first.
-(sleep 5 && exec env -u RUSTC_WORKSPACE_WRAPPER -u LLVM_PROFILE_FILE nice -n 19 bash -c "$beside") >"$log" 2>&1 &
-other=$!
-failed=0
-cargo test --locked --no-fail-fast || failed=1
-echo "test.sh: the tests ended after $((SECONDS / 60)) minutes"
-if $coverage && [ "$failed" = 0 ]; then
-    scripts/coverage.sh || failed=1
+if [ -n "$beside" ]; then
+    # Cargo locks its folder while it builds, but not while tests run: the pause lets the tests go first. The command has
+    # its own process group, so that all of it can be stopped.
+    set -m
+    (sleep 5 && exec env -u RUSTC_WORKSPACE_WRAPPER -u LLVM_PROFILE_FILE nice -n 19 bash -c "$beside") </dev/null >"$log" 2>&1 &
+    other=$!
+    set +m
+    trap 'kill -- -"$other" 2>/dev/null || true; rm -f "$log"' EXIT
 fi
-wait "$other" || failed=2
-cat "$log"
-case $failed in
-1) echo "test.sh: the tests failed; see above" >&2 ;;
-2) echo "test.sh: this failed: $beside" >&2 ;;
-esac
-[ "$failed" = 0 ]
+failures=()
+cargo test --locked --no-fail-fast || failures+=("the tests failed; see above")
+echo "test.sh: the tests ended after $((SECONDS / 60)) minutes"
+if $coverage && [ "${#failures[@]}" = 0 ]; then
+    scripts/coverage.sh || failures+=("their coverage could not be counted")
+fi
+if [ -n "$beside" ]; then
+    wait "$other" || failures+=("this failed: $beside")
+    trap 'rm -f "$log"' EXIT
+    cat "$log"
+fi
+for failure in "${failures[@]}"; do
+    echo "test.sh: $failure" >&2
+done
+[ "${#failures[@]}" = 0 ]
