@@ -16,6 +16,10 @@ use crate::solver::answer::Answer;
 use crate::solver::process::Interrupt;
 use crate::solver::provision::{Cache, known_profiles};
 
+/// The least CPU time that the fixed version has for an instance. A hunt's limit is too short: a wrong `unsat` often comes
+/// from a shortcut that the fixed version no longer takes, and its timeout would count as another defect.
+const LEAST_LIMIT: Duration = Duration::from_secs(30);
+
 /// Asks the version without the defect about each instance of a hunt that shows a defect of its kind, and records what it
 /// says. `false` after an interrupt, which leaves no record.
 ///
@@ -34,6 +38,7 @@ pub(super) fn ask(
     // The instance is written as the solver with the defect reads it.
     let dialect = profiles.get(&defect.solver)?.0.dialect;
     let fixed = InstalledProver::new(provided(spec, &profiles, interrupt)?);
+    let limit = limit.max(LEAST_LIMIT);
     let mut rediscovery = Rediscovery { fixed: fixed.name().to_owned(), ..Rediscovery::default() };
     for found in outcome.defects.iter().filter(|found| found.found_as.unwrap_or(found.kind) == defect.kind) {
         let script = read(&found.folder(&run.hunt()).join(names::INSTANCE), dialect)?;
