@@ -62,7 +62,7 @@ pub fn write_mutants(
         if !mutate(script, &mut rng_for(request.batch.seed, 0, number as u32), &context) {
             bail!("{name}: no mutation applies");
         }
-        Ok(print_into(text, script, dialect, &options)?)
+        print_into(text, script, dialect, &options).with_context(|| name.clone())
     })
 }
 
@@ -96,7 +96,7 @@ pub fn write_storm(request: &MutateRequest, storm: StormParameters) -> anyhow::R
             }
             let case = cases.get(place).with_context(|| format!("{name}: no instance {number}"))?;
             anyhow::ensure!(case.is_satisfied(), "{name}: instance {number} is not satisfied by its assignment");
-            Ok(print_into(text, &case.script, dialect, &options)?)
+            print_into(text, &case.script, dialect, &options).with_context(|| name.clone())
         },
     )
 }
