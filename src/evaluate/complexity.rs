@@ -56,7 +56,8 @@ enum Step {
 
 /// One open binder.
 struct Scope {
-    bindings: FxHashMap<Symbol, Linear>,
+    /// The names that it binds, and what each meant outside.
+    outside: Vec<(Symbol, Option<Known>)>,
     /// Terms whose cost depends on this scope, to be forgotten with it.
     dependants: Vec<TermId>,
     /// What was known of terms outside, if this scope shadows a name and so gives open terms another meaning.
@@ -68,11 +69,13 @@ struct Costs<'a> {
     terms: &'a Terms,
     known: FxHashMap<TermId, Known>,
     scopes: Vec<Scope>,
+    /// The innermost meaning of each bound name: a search through the scopes would take time quadratic in their depth.
+    bound: FxHashMap<Symbol, Known>,
 }
 
 impl<'a> Costs<'a> {
     fn new(terms: &'a Terms) -> Self {
-        Costs { terms, known: FxHashMap::default(), scopes: Vec::new() }
+        Costs { terms, known: FxHashMap::default(), scopes: Vec::new(), bound: FxHashMap::default() }
     }
 
     fn of_assertion(&mut self, root: TermId) -> u64 {
@@ -98,10 +101,7 @@ impl<'a> Costs<'a> {
         let parts = self.terms.parts(term);
         match parts.head {
             Head::Bound(name) => {
-                let found =
-                    self.scopes.iter().enumerate().rev().find_map(|(index, scope)| {
-                        scope.bindings.get(&name).map(|&cost| Known { cost, depth: index + 1 })
-                    });
+                let found = self.bound.get(&name).copied();
                 self.learn(term, found.unwrap_or(Known { cost: Linear::default(), depth: self.scopes.len() }));
             }
             Head::Let => {
@@ -141,9 +141,12 @@ impl<'a> Costs<'a> {
     }
 
     fn open(&mut self, bindings: FxHashMap<Symbol, Linear>) {
-        let shadows = self.scopes.iter().any(|scope| scope.bindings.keys().any(|name| bindings.contains_key(name)));
+        let depth = self.scopes.len() + 1;
+        let bind = |(name, cost)| (name, self.bound.insert(name, Known { cost, depth }));
+        let outside: Vec<(Symbol, Option<Known>)> = bindings.into_iter().map(bind).collect();
+        let shadows = outside.iter().any(|(_, meaning)| meaning.is_some());
         let shadowed = shadows.then(|| std::mem::take(&mut self.known));
-        self.scopes.push(Scope { bindings, dependants: Vec::new(), shadowed });
+        self.scopes.push(Scope { outside, dependants: Vec::new(), shadowed });
     }
 
     fn close(&mut self, term: TermId) {
@@ -153,6 +156,12 @@ impl<'a> Costs<'a> {
             _ => Linear::application(arguments.iter().map(|&argument| self.cost(argument))),
         };
         if let Some(scope) = self.scopes.pop() {
+            for (name, meaning) in scope.outside {
+                match meaning {
+                    Some(meaning) => self.bound.insert(name, meaning),
+                    None => self.bound.remove(&name),
+                };
+            }
             for dependant in scope.dependants {
                 self.known.remove(&dependant);
             }
