@@ -290,6 +290,26 @@ fn a_line_of_fifty_megabytes_is_read() {
     for input in &inputs {
         assert_read(input, "check", &program(&ground.path(), &["check", &file(input)]));
     }
+    // STORM repeats what it takes from a seed hundreds of times.
+    let storm = program(&ground.path(), &["mutate", "storm", "--jobs", "1", "scripts/literal.smt2"]);
+    assert!(stderr(&storm).contains("no part of it is short enough"), "{}", stderr(&storm));
+}
+
+#[test]
+fn deep_scripts_end_no_verb_that_runs_solvers() {
+    let inputs: Vec<Input> = large().into_iter().filter(|it| ["nots", "lets"].contains(&it.name)).collect();
+    let ground = Ground::with(&inputs);
+    let pair = "--profiles own.toml --target mine --reference other --limit 5s";
+    for verb in [
+        format!("fuzz {pair} --variant no-coverage --pop 4 --generations 1 --no-hunt --seeds scripts --out run"),
+        format!("triage {pair} --out triage scripts"),
+        "hunt --profiles own.toml --solver mine --instances 20 --seeds scripts --out hunt".to_owned(),
+        "matrix --profiles own.toml --solver mine --out matrix scripts".to_owned(),
+        "reduce --keep script:true scripts/lets.smt2".to_owned(),
+    ] {
+        let output = program(&ground.path(), &verb.split(' ').collect::<Vec<_>>());
+        assert_eq!(output.status.code(), Some(0), "{verb}: {}", stderr(&output));
+    }
 }
 
 /// The verbs that take a folder of scripts go on after those that they cannot read, and say which these are.

@@ -137,6 +137,10 @@ pub struct StormSettings {
 /// Instances of one assignment, before the next seed's turn comes: a round.
 pub const INSTANCES_A_ROUND: u32 = 10;
 
+/// Further assignments that are tried in a round if no fragment's truth is known under its own. Whether the evaluator can decide
+/// a quantified formula depends on the assignment, and a round without instances is a seed's last.
+const FURTHER_ASSIGNMENTS: usize = 30;
+
 /// The largest NM, whatever a seed's pool is.
 const MOST_INSTANCES: u32 = 1000;
 
@@ -194,6 +198,22 @@ impl<'a> Storm<'a> {
     }
 }
 
+/// The pools of a seed under this assignment, or else under the first further one that gives any.
+fn pools_under(
+    script: &Script,
+    assignment: Interpretation,
+    bounds: Bounds,
+    rng: &mut FuzzRng,
+) -> Option<(Interpretation, Pools)> {
+    let under = |assignment: Interpretation, rng: &mut FuzzRng| {
+        Pools::under(script.clone(), &assignment, bounds, rng).map(|pools| (assignment, pools))
+    };
+    under(assignment, rng).or_else(|| {
+        let assignments = Assignments::of(script);
+        (0..FURTHER_ASSIGNMENTS).find_map(|_| under(assignments.draw(rng), rng))
+    })
+}
+
 impl Source for Storm<'_> {
     fn seeds(&self) -> usize {
         self.seeds.count()
@@ -216,7 +236,7 @@ impl Source for Storm<'_> {
         })?;
         let mut rng = rng_for(master, seed as u32, round);
         let (assignment, seconds) = self.assignment(&script, round, &mut rng)?;
-        let Some(pools) = Pools::under(Script::clone(&script), &assignment, bounds, &mut rng) else { return Ok(None) };
+        let Some((assignment, pools)) = pools_under(&script, assignment, bounds, &mut rng) else { return Ok(None) };
         // NM instances of a seed in all, over its rounds.
         let most = instances.unwrap_or_else(|| instances_for(pools.initial().len()) as u32);
         let instance = |number: u32| {

@@ -78,6 +78,16 @@ fn storm(seed: u64) -> Storm<'static> {
 }
 
 #[test]
+fn an_assignment_that_decides_no_fragment_does_not_end_a_seed() {
+    let seeds = parsed(include_str!("../../experiments/typefuzz/quantifiers-alternate.smt2"));
+    let bounds = crate::operator::storm::Bounds::default();
+    let storm = Storm::new(&seeds, StormSettings { bounds, incremental: 0.0, instances: None, seed: 1 });
+    for round in 0..10 {
+        assert!(storm.cases(0, round).expect("a usable seed").is_some(), "round {round}");
+    }
+}
+
+#[test]
 fn every_instance_of_storm_is_satisfied_and_a_wrong_unsat_is_found() {
     let allergic = Scripted::new("allergic", |text| refuted(text, "str.replace")).taking(0.5);
     let (tally, found) = run(&storm(1), &[&allergic], 100, 2);

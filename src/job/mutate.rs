@@ -67,7 +67,7 @@ pub fn write_mutants(
 }
 
 /// Rounds that may give no instance before there is none.
-const BARREN_ROUNDS: u32 = 50;
+const BARREN_ROUNDS: u32 = 3;
 
 /// Writes STORM's instances of the script in `file`.
 ///
@@ -80,9 +80,8 @@ pub fn write_storm(request: &MutateRequest, storm: StormParameters) -> anyhow::R
         StormSettings { bounds: storm.bounds(), incremental, instances: Some(u32::MAX), seed: request.batch.seed };
     let seeds = vec![(name.clone(), seed)];
     let source = Storm::new(&seeds, settings);
-    // A seed has fragments under every assignment, or under none.
     let first = (0..BARREN_ROUNDS).find_map(|round| source.cases(0, round).transpose());
-    first.with_context(|| format!("{name}: no part of it has a truth that is known"))??;
+    first.with_context(|| format!("{name}: no part of it is short enough and has a known truth value"))??;
     let options = PrintOptions::default();
     request.batch.write(
         || (u32::MAX, Vec::new()),

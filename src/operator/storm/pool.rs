@@ -20,6 +20,8 @@ pub struct Formula {
     pub holds: bool,
     /// How deep connectives nest in it.
     pub depth: u32,
+    /// About how many characters it takes when it is written out.
+    length: u64,
 }
 
 /// The pools of one seed under one assignment.
@@ -34,10 +36,14 @@ pub struct Pools {
 /// Constructions that are tried for each formula: with a small depth, few different ones may exist.
 const TRIES: usize = 4;
 
+/// The most characters of a formula. An instance repeats a fragment hundreds of times, so one with a literal of megabytes
+/// would be written out as gigabytes.
+const MOST_LENGTH: u64 = 250_000;
+
 impl Pools {
     /// Phases 1 and 2 of Algorithm 1 on a [`prepared`](super::prepared) seed: fragments are all Boolean subterms, of any
-    /// place, that stand for themselves (no variable of a quantifier around them) and whose truth `truth` knows.
-    /// `None` if there are none.
+    /// place, that stand for themselves (no variable of a quantifier around them) and whose truth `truth` knows,
+    /// unless they are longer than some 250,000 characters. `None` if there are none.
     pub fn of(
         seed: Script,
         bounds: Bounds,
@@ -104,15 +110,17 @@ impl Pools {
                     term: self.connectives.conjoined(&mut self.script, one.term, other.term),
                     holds: one.holds && other.holds,
                     depth: 1 + one.depth.max(other.depth),
+                    length: 1 + one.length + other.length,
                 }
             } else {
                 Formula {
                     term: self.connectives.negated(&mut self.script, one.term),
                     holds: !one.holds,
                     depth: 1 + one.depth,
+                    length: 1 + one.length,
                 }
             };
-            if formula.depth <= bounds.depth && known.insert(formula.term) {
+            if formula.depth <= bounds.depth && formula.length <= MOST_LENGTH && known.insert(formula.term) {
                 self.constructed.push(formula);
             }
         }
@@ -123,12 +131,13 @@ fn fragments(seed: &Script, most_depth: u32, truth: impl Fn(TermId) -> Option<bo
     let terms = &seed.terms;
     let mut used = vec![false; terms.len()];
     terms.mark_used(seed.assertions(), &mut used);
-    let (depths, typed) = (depths(terms), typed(terms));
+    let (depths, lengths, typed) = (depths(terms), lengths(terms), typed(terms));
     let formula = |index: usize| {
         let term = TermId(index as u32);
         let fits = used[index] && terms.sort(term) == Sort::BOOL && typed[index] && terms.is_closed(term);
-        let depth = depths[index];
-        (fits && depth <= most_depth).then(|| truth(term)).flatten().map(|holds| Formula { term, holds, depth })
+        let (depth, length) = (depths[index], lengths[index]);
+        let holds = (fits && depth <= most_depth && length <= MOST_LENGTH).then(|| truth(term))??;
+        Some(Formula { term, holds, depth, length })
     };
     (0..terms.len()).filter_map(formula).collect()
 }
@@ -149,6 +158,21 @@ fn depths(terms: &Terms) -> Vec<u32> {
         depths.push(deepest.filter(|_| terms.sort(term) == Sort::BOOL).unwrap_or(0));
     }
     depths
+}
+
+/// The characters of the literals and variables in each term of the arena, and one for each other symbol; saturates.
+fn lengths(terms: &Terms) -> Vec<u64> {
+    let mut lengths: Vec<u64> = Vec::with_capacity(terms.len());
+    for index in 0..terms.len() as u32 {
+        let parts = terms.parts(TermId(index));
+        let own = match parts.head {
+            Head::Constant(name) | Head::Bound(name) | Head::Function(name) => name.as_str().len(),
+            _ => 1 + parts.words.len(),
+        };
+        let inside = parts.arguments.iter().map(|argument| lengths[argument.0 as usize]);
+        lengths.push(inside.fold(own as u64, u64::saturating_add));
+    }
+    lengths
 }
 
 /// Which terms hold nothing that could not be typed, such as the name of a named term, which their copies would need.

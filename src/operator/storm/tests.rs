@@ -145,3 +145,17 @@ fn inclined_assignments_hold_where_random_ones_hardly_do() {
     let (models, by_chance) = (models.count(), by_chance.count());
     assert!(models > 10 && models > by_chance, "{models} of 20 satisfy the seed, {by_chance} by chance");
 }
+
+#[test]
+fn long_literals_do_not_make_huge_instances() {
+    let pools = |letters: usize| {
+        let text = format!("(declare-const x String)(assert (= x \"{}\"))", "a".repeat(letters));
+        let script = parse(&text, "seed", &ParseOptions::default()).expect("a script");
+        Pools::of(script, Bounds::default(), |_| Some(true), &mut rng_for(1, 0, 0))
+    };
+    assert!(pools(300_000).is_none());
+    let pools = pools(100_000).expect("a fragment");
+    let instance = pools.instance(Bounds { depth: 64, assertions: 8 }, false, &mut rng_for(1, 0, 1));
+    let text = print(&instance, Dialect::SmtLib26, &PrintOptions::default()).expect("printable");
+    assert!(text.len() < 250_000 * instance.assertions().count(), "{}", text.len());
+}
