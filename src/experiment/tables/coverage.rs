@@ -6,6 +6,7 @@ use crate::coverage::{CoverageError, CoverageTotals, Share};
 use crate::experiment::arm::PaperRow;
 use crate::experiment::statistics::median;
 use crate::experiment::{Arm, ExperimentError};
+use crate::number::counted;
 
 /// What stands where there is no number.
 const NONE: &str = "–";
@@ -116,9 +117,13 @@ fn refusals(covering: &Covering<'_>) -> String {
         0 => String::new(),
         without => format!(" {} left no counters, and count as nothing.", grouped(without as f64, 0)),
     };
+    let barren = match covering.seeds_left_out() {
+        0 => String::new(),
+        seeds => format!(" Some seeds gave no scripts (at most {} in a run).", counted(seeds, "seed")),
+    };
     format!(
         "Of {} scripts the solver refused {}, and {} were at the limit of time or memory; what these cover until then \
-         counts.{lost}",
+         counts.{lost}{barren}",
         grouped(scripts as f64, 0),
         grouped(refused as f64, 0),
         grouped(ended as f64, 0)

@@ -97,6 +97,11 @@ impl<'a> Covering<'a> {
         (progress().map(|each| each.scripts).sum(), progress().map(|each| each.without_counters).sum())
     }
 
+    /// The largest number of seeds that gave no scripts in one run.
+    pub(super) fn seeds_left_out(&self) -> usize {
+        self.runs.iter().map(|(_, measured)| measured.progress.left_out).max().unwrap_or(0)
+    }
+
     /// A table of all runs, one row each, for those who compute on.
     pub(super) fn runs_csv(&self) -> String {
         let record = |(task, measured): &(Task<'_>, Measured)| {

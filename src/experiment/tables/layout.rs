@@ -12,7 +12,7 @@ pub struct Table {
     pub name: String,
     /// Its title.
     pub title: String,
-    /// What the reader must know to read it, in Markdown.
+    /// What the reader must know to read it: one paragraph, which may hold names from the specification.
     pub note: String,
     /// The headings, the first of the row's name.
     pub headings: Vec<String>,
@@ -113,7 +113,7 @@ fn markdown(table: &Table) -> String {
     let mut text = String::new();
     add!(text, "### {}\n", plain(&table.title));
     if !table.note.is_empty() {
-        add!(text, "{}\n", table.note);
+        add!(text, "{}\n", plain(&table.note));
     }
     for (index, row) in all.iter().enumerate() {
         let cell = |(column, cell): (usize, &String)| {
@@ -203,6 +203,12 @@ mod tests {
             "% A title\n\\begin{tabular}{lr}\n\\toprule\nMethod & Tot\\_lines \\\\\n\\midrule\na|b \\& c & 1,234.5 \\\\\n\
              \\bottomrule\n\\end{tabular}\n"
         );
+    }
+
+    #[test]
+    fn title_and_note_are_no_markup() {
+        let hostile = Table { title: "<b>".into(), note: "<i> [a](b)".into(), ..table() };
+        assert!(Format::Markdown.of(&hostile).starts_with("### &lt;b>\n\n&lt;i> [a]\\(b)\n"));
     }
 
     #[test]

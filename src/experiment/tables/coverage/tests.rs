@@ -75,6 +75,19 @@ fn arms_are_tabulated_from_what_they_covered() {
 }
 
 #[test]
+fn seeds_that_gave_no_scripts_are_mentioned() {
+    let experiment = Experiment::new();
+    experiment.write("opfuzz/001", 7, "#.");
+    let root = experiment.folder.run(&experiment.folder.plan().named("opfuzz/001").unwrap());
+    let run = CoverageRun::new(&root);
+    let mut measured = run.measured().unwrap().unwrap();
+    measured.progress.left_out = 1;
+    run.finish(&measured).unwrap();
+    let note = &Tables::of(&experiment.folder).unwrap().all[0].note;
+    assert!(note.contains("Some seeds gave no scripts (at most 1 seed in a run)."), "{note}");
+}
+
+#[test]
 fn what_different_builds_cover_is_not_put_together() {
     let experiment = Experiment::new();
     experiment.write("seeds/001", 7, "#...");
