@@ -21,4 +21,4 @@ if timeout 120 cargo deny --log-level off fetch db 2>/dev/null; then
 else
     echo "check.sh: the database of advisories cannot be reached, so advisories were NOT checked"
 fi
-echo "check.sh: formatting, lints, documentation and dependencies are clean"
+echo "check.sh: formatting, lints, documentation, licences and sources are clean"

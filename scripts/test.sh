@@ -30,12 +30,15 @@ fi
 cargo build --locked --bin mulstringfuzz --test architecture
 program=$target/debug/mulstringfuzz
 
-# The solvers are built while the tests are compiled: both have phases that leave a core idle.
+# The solvers are built while the tests are compiled: both have phases that leave a core idle. What runs in the background
+# has its own process group (set -m), so that all of it can be stopped.
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
-{ "$program" setup && "$program" setup z3str3-libgcov boolector-gcov; } >"$log" 2>&1 &
+set -m
+{ "$program" setup && "$program" setup z3str3-libgcov boolector-gcov; } </dev/null >"$log" 2>&1 &
 setup=$!
-trap 'kill "$setup" 2>/dev/null || true; rm -f "$log"' EXIT
+set +m
+trap 'kill -- -"$setup" 2>/dev/null || true; rm -f "$log"' EXIT
 cargo test --locked --no-run
 while kill -0 "$setup" 2>/dev/null; do
     tail -n 1 "$log"
@@ -55,8 +58,7 @@ if $coverage; then
 fi
 
 if [ -n "$beside" ]; then
-    # Cargo locks its folder while it builds, but not while tests run: the pause lets the tests go first. The command has
-    # its own process group, so that all of it can be stopped.
+    # Cargo locks its folder while it builds, but not while tests run: the pause lets the tests go first.
     set -m
     (sleep 5 && exec env -u RUSTC_WORKSPACE_WRAPPER -u LLVM_PROFILE_FILE nice -n 19 bash -c "$beside") </dev/null >"$log" 2>&1 &
     other=$!

@@ -115,16 +115,7 @@ fn an_experiment_that_is_killed_again_and_again_ends_as_planned() {
         third.wait();
     }
     assert_nothing_lost(&begun(at_second), &experiment);
-    let at_third = at_rest(&experiment);
-
-    // Two at once, as on two machines that share the folder: each leaves to the other what the other works on.
-    let both = ["fourth.out", "fifth.out"].map(|name| Running::start(&experiment, name));
-    for one in both {
-        let (status, said) = one.wait();
-        assert_eq!(status.code(), Some(0), "{said}");
-    }
     experiment.assert_complete();
-    assert_nothing_lost(&begun(at_third), &experiment);
 
     nothing_is_left_to_do(&experiment);
     experiment.assert_tables();

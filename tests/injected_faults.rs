@@ -194,13 +194,20 @@ enum Phase {
     Hunt,
 }
 
+/// Whether the command line of any process names something in this folder, as those of its solvers do.
+fn is_any_process_of(folder: &Path) -> bool {
+    let processes = fs::read_dir("/proc").expect("a process table").flatten();
+    let mut commands = processes.filter_map(|process| fs::read_to_string(process.path().join("cmdline")).ok());
+    commands.any(|command| command.contains(&*folder.to_string_lossy()))
+}
+
 /// Kills the run, `delay` after it has begun `phase`. False if it came to its end before.
 fn is_killed_in(folder: &Path, phase: Phase, delay: Duration) -> bool {
     let mut child = spawned(program(folder, &begun_or_resumed(folder)));
     let (locked, number) =
         (folder.join(if phase == Phase::Search { "run" } else { "run/triage" }), child.id().to_string());
     let took_lock = || fs::read_to_string(locked.join(names::LOCK)).is_ok_and(|holder| holder.trim() == number);
-    // The hunt has no lock of its own: it begins when the triage lets go.
+    // The hunt after a run begins when the triage releases its lock.
     let has_begun = || took_lock() && (phase != Phase::Hunt || !RunDirectory::is_in_use(&locked));
     wait_until(&format!("{phase:?}"), || has_begun() || child.try_wait().expect("it is ours").is_some());
     std::thread::sleep(delay);
@@ -233,6 +240,7 @@ fn a_run_that_is_killed_at_random_moments_of_search_triage_and_hunt_ends_as_its_
         assert_done(&output(program(folder, &begun_or_resumed(folder))));
         kept.assert_grows(&folder.join("run"));
         assert_sound(folder, "run");
+        wait_until("the end of all solvers", || !is_any_process_of(folder));
     }
     eprintln!("kills after the start of search, triage and hunt: {kills:?}");
     assert!(!is_thorough() || !kills.contains(&0));
@@ -251,7 +259,7 @@ fn every_change_or(sample: Vec<(u32, Kind)>) -> Vec<(u32, Kind)> {
 }
 
 /// Does `work` once for each of these changes, in a folder of its own, with a program in which it is faulty; until several in a
-/// row are told by nobody, because they are not met any more. `begun` runs the faulty program, `goes_on` is to bring it to its end.
+/// row cause no error, because the program makes fewer changes. `begun` runs the faulty program, `goes_on` is to bring it to its end.
 fn with_faults(
     changes: Vec<(u32, Kind)>,
     mine: &str,
@@ -275,7 +283,6 @@ fn with_faults(
     }
     assert!(untold > 3, "the changes ran out before the program's did");
     eprintln!("{}: {faults} faults", std::thread::current().name().unwrap_or_default());
-    eprintln!("{faults} faults");
     faults
 }
 
@@ -419,6 +426,42 @@ fn an_experiment_goes_on_after_its_program_was_removed() {
     let folder = place(&format!("[ -d \"${{0%/*}}/out/runs/only/001\" ] && rm -f '{}'", program.display()));
     assert_eq!(three_runs(folder.path(), &program), (Some(0), 3));
     assert!(!program.exists());
+}
+
+#[test]
+fn two_processes_share_the_runs_of_one_experiment() {
+    let folder = place("while [ -e \"${0%/*}/closed\" ]; do sleep 0.1; done");
+    let folder = folder.path();
+    fs::write(folder.join("tiny.toml"), EXPERIMENT.replace("repeats = 1", "repeats = 3")).expect("a file");
+    fs::write(folder.join("closed"), "").expect("a file");
+    let run = |repeat: usize| folder.join(format!("out/runs/only/00{repeat}"));
+    // The first is held up in its run, so the second must leave that alone and take the next.
+    let both = [1, 2].map(|repeat| {
+        let child = spawned(program(folder, "experiment run tiny.toml --profiles own.toml --out out --jobs 1 --quiet"));
+        wait_until("its run", || run(repeat).join(names::CONFIG).exists());
+        child
+    });
+    fs::remove_file(folder.join("closed")).expect("it is ours");
+    for child in both {
+        assert_done(&child.wait_with_output().expect("it is ours"));
+    }
+    for repeat in 1..=3 {
+        assert_eq!(rows(&run(repeat), names::EVALUATIONS).len(), 8, "run {repeat}");
+    }
+}
+
+#[test]
+fn a_run_under_nohup_ignores_a_hangup() {
+    let folder = place("if grep -qi 'str\\|re\\.' \"$1\"; then sleep 0.2; fi");
+    let root = folder.path().join("run");
+    let mut command = Command::new("nohup");
+    command.arg(env!("CARGO_BIN_EXE_mulstringfuzz")).args(SEARCH.split_whitespace()).args(["--out", "run"]);
+    command.current_dir(folder.path());
+    let child = spawned(command);
+    wait_until("its folder", || root.join(names::CONFIG).exists());
+    kill(Pid::from_raw(child.id().cast_signed()), Signal::SIGHUP).expect("it is ours");
+    assert_done(&child.wait_with_output().expect("it is ours"));
+    assert_eq!(json(&root.join(names::SUMMARY))["stop_reason"], "generations");
 }
 
 #[test]

@@ -64,7 +64,7 @@ fn peak_memory_is_the_solvers_and_not_ours() {
 fn a_sleeping_process_is_stopped_by_elapsed_time() {
     let run = run_within(shell("sleep 600"), &Limits { wall_seconds: 0.3, ..patient() });
     assert_eq!((run.stopped, run.exit), (Some(Stopped::Wall), Exit::Signal(9)));
-    assert!(run.wall_seconds >= 0.3 && run.wall_seconds < PATIENCE);
+    assert!((0.3..15.0).contains(&run.wall_seconds), "{} s", run.wall_seconds);
     assert!(run.cpu_seconds < 0.3);
 }
 
