@@ -5,7 +5,7 @@ use std::fmt::Debug;
 use super::seeds::{Prepared, Seeds, Unusable};
 use crate::operator::declarations::is_status;
 use crate::operator::storm::assignment::Assignments;
-use crate::operator::storm::{Bounds, Pools, instances_for, prepared};
+use crate::operator::storm::{Bounds, Pools, has_fragments, instances_for, prepared};
 use crate::oracle::OracleError;
 use crate::oracle::model::is_question;
 use crate::oracle::model::questions_only;
@@ -234,6 +234,9 @@ impl Source for Storm<'_> {
             let unfit = "its lets share too much to be written out, or its names mean several things";
             prepared(&script).ok_or_else(|| Unusable::Unfit(format!("{name}: {unfit}")))
         })?;
+        if !has_fragments(&script, bounds) {
+            return Ok(None);
+        }
         let mut rng = rng_for(master, seed as u32, round);
         let (assignment, seconds) = self.assignment(&script, round, &mut rng)?;
         let Some((assignment, pools)) = pools_under(&script, assignment, bounds, &mut rng) else { return Ok(None) };

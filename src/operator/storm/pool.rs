@@ -127,6 +127,11 @@ impl Pools {
     }
 }
 
+/// Whether a [`prepared`](super::prepared) seed would have fragments if the truth of all its formulas were known.
+pub fn has_fragments(seed: &Script, bounds: Bounds) -> bool {
+    !fragments(seed, bounds.depth, |_| Some(true)).is_empty()
+}
+
 fn fragments(seed: &Script, most_depth: u32, truth: impl Fn(TermId) -> Option<bool>) -> Vec<Formula> {
     let terms = &seed.terms;
     let mut used = vec![false; terms.len()];
