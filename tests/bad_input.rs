@@ -304,6 +304,7 @@ fn deep_scripts_end_no_verb_that_runs_solvers() {
         format!("fuzz {pair} --variant no-coverage --pop 4 --generations 1 --no-hunt --seeds scripts --out run"),
         format!("triage {pair} --out triage scripts"),
         "hunt --profiles own.toml --solver mine --instances 20 --seeds scripts --out hunt".to_owned(),
+        "mutate typefuzz -n 5 scripts/lets.smt2".to_owned(),
         "matrix --profiles own.toml --solver mine --out matrix scripts".to_owned(),
         "reduce --keep script:true scripts/lets.smt2".to_owned(),
     ] {

@@ -1,5 +1,7 @@
 //! Scopes: which bound variables may be used at a position (local compatibility, Definition 2).
 
+use rustc_hash::FxHashMap;
+
 use crate::operator::position::Position;
 use crate::smtlib::script::{Command, Script};
 use crate::smtlib::sort::Sort;
@@ -13,7 +15,7 @@ use crate::smtlib::term::{Head, TermId, Terms};
 /// replaced expression itself binds is gone with it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Scope {
-    variables: Vec<(Symbol, Sort)>,
+    variables: FxHashMap<Symbol, Sort>,
 }
 
 impl Scope {
@@ -39,15 +41,11 @@ impl Scope {
             Head::Match => {
                 let Some((pattern, _)) = place.checked_sub(1).and_then(|arm| parts.binders.get(arm)) else { return };
                 let binds = |name: Symbol| pattern_binds(pattern.as_str(), name.as_str());
-                self.variables.retain(|&(name, _)| !binds(name));
+                self.variables.retain(|&name, _| !binds(name));
                 // A pattern is text, which does not say the sorts: they are those of the variables' uses.
                 self.variables.extend(terms.free(parts.arguments[place]).filter(|&(name, _)| binds(name)));
             }
-            _ if !parts.binders.is_empty() => {
-                self.variables.retain(|&(name, _)| parts.binders.iter().all(|binder| binder.0 != name));
-                self.variables.extend_from_slice(parts.binders);
-            }
-            _ => {}
+            _ => self.variables.extend(parts.binders.iter().copied()),
         }
     }
 
@@ -58,6 +56,6 @@ impl Scope {
 
     /// Whether all variables that occur free in a term are bound here.
     pub(super) fn admits(&self, terms: &Terms, term: TermId) -> bool {
-        terms.is_closed(term) || terms.free(term).all(|variable| self.variables.contains(&variable))
+        terms.is_closed(term) || terms.free(term).all(|(name, sort)| self.variables.get(&name) == Some(&sort))
     }
 }
