@@ -86,6 +86,9 @@ impl Verb {
     /// # Errors
     /// Those of the verb.
     pub fn run(&self, verbose: u8, interrupt: &Interrupt, output: &mut StandardOutput) -> anyhow::Result<Status> {
+        if self.starts_no_process() && interrupt.exit_on_next_signal() {
+            return Ok(Status::Interrupted);
+        }
         match self {
             Verb::Setup(args) => cmd::setup::run(args, interrupt, output)?,
             Verb::Solvers(args) => cmd::solvers::run(args, interrupt, output)?,
@@ -97,7 +100,7 @@ impl Verb {
             Verb::Matrix(args) => return cmd::matrix::run(args, interrupt, output),
             Verb::Explain(args) => cmd::explain::run(args, interrupt, output)?,
             Verb::Triage(args) => return cmd::triage::run(args, interrupt, output),
-            Verb::Similarity(args) => cmd::similarity::run(args, interrupt, output)?,
+            Verb::Similarity(args) => return cmd::similarity::run(args, interrupt, output),
             Verb::Status(args) => cmd::status::run(args, output)?,
             Verb::Report(args) => cmd::report::run(args, output)?,
             Verb::Generate(args) => cmd::generate::run(args)?,
@@ -109,6 +112,23 @@ impl Verb {
             Verb::Manual(args) => cmd::manual::run(args, &Cli::command(), output)?,
         }
         Ok(Status::Done)
+    }
+
+    /// Whether the verb only reads and writes files. These verbs get no [`Interrupt`] to look at.
+    fn starts_no_process(&self) -> bool {
+        use Verb::{Check, Completions, Convert, Eval, Generate, Manual, Mutate, Report, Status};
+        matches!(
+            self,
+            Status(_)
+                | Report(_)
+                | Generate(_)
+                | Mutate(_)
+                | Check(_)
+                | Convert(_)
+                | Eval(_)
+                | Completions(_)
+                | Manual(_)
+        )
     }
 }
 

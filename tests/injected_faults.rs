@@ -6,6 +6,7 @@ mod shell_solver;
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::io::{BufRead, BufReader, Read};
 use std::os::unix::process::ExitStatusExt;
 use std::path::Path;
 use std::process::{Child, Command, Output, Stdio};
@@ -499,6 +500,36 @@ fn a_signal_ends_a_run_with_its_results_and_a_second_one_at_once() {
             assert_done(&more);
         }
     }
+}
+
+/// Sends one `SIGINT` and returns the exit code.
+fn code_after_ctrl_c(child: Child) -> Option<i32> {
+    kill(Pid::from_raw(child.id().cast_signed()), Signal::SIGINT).expect("it is ours");
+    child.wait_with_output().expect("it is ours").status.code()
+}
+
+#[test]
+fn one_signal_ends_a_verb_that_runs_no_solver() {
+    let folder = place("");
+    // More than a pipe holds, so it cannot finish before the signal.
+    let mut child = spawned(program(folder.path(), "generate strings -n 20000"));
+    child.stdout.as_mut().expect("a pipe").read_exact(&mut [0]).expect("a script");
+    assert_eq!(code_after_ctrl_c(child), Some(130));
+}
+
+#[test]
+fn one_signal_ends_a_comparison_that_says_it_takes_long() {
+    let folder = place("");
+    for (slot, name) in [(0, "a"), (1, "b")] {
+        let mut rng = rng_for(1, 0, slot);
+        let lines: Vec<u8> = (0..3_000_000).flat_map(|_| [rng.random_range(b'a'..=b'g'), b'\n']).collect();
+        fs::write(folder.path().join(name), lines).expect("a file");
+    }
+    let mut child = spawned(program(folder.path(), "similarity a b"));
+    let mut warning = String::new();
+    BufReader::new(child.stderr.as_mut().expect("a pipe")).read_line(&mut warning).expect("a line");
+    assert!(warning.contains("--max-lines"), "{warning}");
+    assert_eq!(code_after_ctrl_c(child), Some(130));
 }
 
 const DEAF: &str = "MULSTRINGFUZZ_TEST_DEAF";

@@ -8,6 +8,7 @@ use std::time::Duration;
 use anyhow::Context;
 
 use crate::config::parse_duration;
+use crate::exit::Status;
 use crate::job::similarity::{self as job, SimilarityRequest};
 use crate::number::positive;
 use crate::solver::process::Interrupt;
@@ -80,6 +81,12 @@ impl SimilarityArgs {
 /// # Errors
 /// When a file cannot be read, the two are of different kinds, the solver is missing or writes no traces, or the user
 /// interrupts.
-pub fn run(args: &SimilarityArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
-    job::run(&args.request(), interrupt)?.print(args.json, output).context("cannot write the result")
+pub fn run(args: &SimilarityArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+    let traces = job::traces(&args.request(), interrupt)?;
+    // The comparison may take hours, and the user who reads that will press Ctrl-C.
+    if interrupt.exit_on_next_signal() {
+        return Ok(Status::Interrupted);
+    }
+    traces.compare().print(args.json, output).context("cannot write the result")?;
+    Ok(Status::Done)
 }

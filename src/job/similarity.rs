@@ -64,12 +64,33 @@ enum Kind {
     Trace,
 }
 
+/// The two traces of a request, with the texts of their lines if it asks for the difference.
+#[derive(Debug)]
+pub struct Traces {
+    first: Trace,
+    second: Trace,
+    texts: Option<LineTexts>,
+}
+
+impl Traces {
+    /// Compares them exactly. If that takes long, it first says how long.
+    pub fn compare(self) -> Compared {
+        let comparison = Comparison::of(&self.first, &self.second);
+        let lines = (self.first.len(), self.second.len());
+        if comparison.work() > LARGE_WORK {
+            say_how_long(comparison.seconds(), lines);
+        }
+        let common_lines = comparison.common_lines();
+        let similarity = share(common_lines, lines);
+        Compared { row: Row { similarity, common_lines, trace_lines_a: lines.0, trace_lines_b: lines.1 }, traces: self }
+    }
+}
+
 /// Two traces and how alike they are.
 #[derive(Debug)]
 pub struct Compared {
     row: Row,
-    traces: [Trace; 2],
-    texts: Option<LineTexts>,
+    traces: Traces,
 }
 
 impl Compared {
@@ -78,7 +99,7 @@ impl Compared {
     /// # Errors
     /// When `output` cannot be written.
     pub fn print(&self, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
-        let Compared { row, traces: [first, second], texts } = self;
+        let Compared { row, traces: Traces { first, second, texts } } = self;
         match texts {
             Some(texts) => print_diff(row, first, second, texts, columns(), output),
             None => print(row, json, output),
@@ -86,12 +107,12 @@ impl Compared {
     }
 }
 
-/// Compares the traces.
+/// Reads two trace files, or runs the target on two scripts.
 ///
 /// # Errors
 /// When a file cannot be read, the two are of different kinds, the solver is missing or writes no traces, or the user
 /// interrupts.
-pub fn run(args: &SimilarityRequest, interrupt: &Interrupt) -> anyhow::Result<Compared> {
+pub fn traces(args: &SimilarityRequest, interrupt: &Interrupt) -> anyhow::Result<Traces> {
     let mut texts = args.diff.then(LineTexts::default);
     let (first, second) = match (kind(&args.first)?, kind(&args.second)?) {
         (Kind::Trace, Kind::Trace) => {
@@ -100,15 +121,7 @@ pub fn run(args: &SimilarityRequest, interrupt: &Interrupt) -> anyhow::Result<Co
         (Kind::Script, Kind::Script) => traces_of_scripts(args, texts.as_mut(), interrupt)?,
         _ => bail!("{} and {} must be two scripts or two traces", args.first.display(), args.second.display()),
     };
-    let comparison = Comparison::of(&first, &second);
-    let lines = (first.len(), second.len());
-    if comparison.work() > LARGE_WORK {
-        say_how_long(comparison.seconds(), lines);
-    }
-    let common_lines = comparison.common_lines();
-    let row =
-        Row { similarity: share(common_lines, lines), common_lines, trace_lines_a: lines.0, trace_lines_b: lines.1 };
-    Ok(Compared { row, traces: [first, second], texts })
+    Ok(Traces { first, second, texts })
 }
 
 /// Says how long a comparison takes, if that is long, and what would be quicker.
@@ -252,7 +265,7 @@ mod tests {
             diff,
         };
         let mut output = Vec::new();
-        run(&args, &Interrupt::new())?.print(false, &mut output)?;
+        traces(&args, &Interrupt::new())?.compare().print(false, &mut output)?;
         Ok(String::from_utf8(output)?)
     }
 

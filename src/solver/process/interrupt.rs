@@ -52,6 +52,14 @@ impl Interrupt {
         self.0.store(true, Ordering::Relaxed);
     }
 
+    /// Lets the next signal end our process at once, as a second one does: for work that starts no process, has nothing to
+    /// save, and so never looks at the flag. The flag is set afterwards. Returns whether it was set before; that signal was
+    /// the first, so the caller has to stop by itself.
+    #[must_use]
+    pub fn exit_on_next_signal(&self) -> bool {
+        self.0.swap(true, Ordering::Relaxed)
+    }
+
     /// Does `work` with a flag of its own, which is set when the deadline has come or this flag is set. Setting that flag
     /// does not set this one, so that [`is_set`](Interrupt::is_set) here tells the user's wish from the deadline.
     pub fn until<T>(&self, deadline: Option<Instant>, work: impl FnOnce(&Interrupt) -> T) -> T {
