@@ -159,6 +159,18 @@ fn solvers_that_refuse_what_is_added_to_a_script_still_answer_it() {
 }
 
 #[test]
+fn every_solver_answers_a_script_that_asks_several_times() {
+    let text = "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8))\n(assert (bvult #x10 x))\n\
+        (push 1)\n(assert (= x #x20))\n(check-sat)\n(pop 1)\n(assert (= x #x30))\n(check-sat)\n";
+    let solvers = ["z3", "cvc4", "cvc5", "cvc5@1.4.2", "yices", "boolector", "bitwuzla"];
+    let (tally, _) = run(&Themselves::new(&seed(text)), &solvers, 1);
+    assert_eq!(tally.answers.len(), solvers.len());
+    for (solver, answers) in &tally.answers {
+        assert_eq!(answers.get("sat"), Some(&1), "{solver}: {answers:?}");
+    }
+}
+
+#[test]
 fn a_page_says_how_the_wrong_model_is_seen_by_whom() {
     let text = "(declare-fun x () String)\n(assert (str.< x \"\"))\n(assert (= (str.len x) 1))\n(check-sat)\n";
     let (output, folder) = hunted(text, &["--strategy", "none", "--solver", "z3str3"]);
