@@ -233,7 +233,7 @@ pub fn run(args: &HuntArgs, interrupt: &Interrupt, output: &mut dyn Write) -> an
             Next::on("status", &hunted.out).tell(None);
         } else {
             Next::on("matrix --answers", &hunted.out)
-                .with("--solver", outcome.tally.answers.keys())
+                .with("--solver", outcome.solvers_to_compare())
                 .tell(args.profiles.as_deref());
         }
     }

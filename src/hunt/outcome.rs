@@ -1,5 +1,6 @@
 //! What a hunt came to, as its folder has it.
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
@@ -9,6 +10,7 @@ use super::likeness::Likeness;
 use super::{Ended, Position, Tally};
 use crate::number::counted;
 use crate::oracle::correctness::Kind;
+use crate::solver::profile::SolverSpec;
 
 /// The names in a hunt's folder.
 pub mod names {
@@ -185,6 +187,16 @@ impl Outcome {
         self.defects.iter().filter(|defect| defect.like.is_some()).count()
     }
 
+    /// The solvers that are worth comparing on the findings: every configuration that is wrong, and of each program the first
+    /// one by name, which is that without options if it took part. Tactics and sets of options make dozens of the others.
+    pub fn solvers_to_compare(&self) -> Vec<&String> {
+        let mut programs = BTreeSet::new();
+        let mut is_first =
+            |solver| programs.insert(SolverSpec::parse(solver).map(|spec| (spec.name, spec.version)).ok());
+        let is_wrong = |solver| self.defects.iter().any(|defect| defect.solvers.contains(solver));
+        self.tally.answers.keys().filter(|&solver| is_first(solver) || is_wrong(solver)).collect()
+    }
+
     /// The table that is printed.
     pub fn text(&self) -> String {
         let Tally { instances, unsatisfied, barren_seeds, answers, solver_seconds, minimising_seconds, .. } =
@@ -308,6 +320,21 @@ mod tests {
         {
             assert!(two.contains(line), "{line}: {two}");
         }
+    }
+
+    #[test]
+    fn configurations_that_nobody_accuses_are_not_compared_again() {
+        let mut outcome = Outcome::of_one(Kind::Crash, 9, 1.0);
+        outcome.defects[0].solvers = vec!["z3@4.8.7 check-sat-using=horn".to_owned()];
+        let asked =
+            ["cvc4@1.8 -a", "cvc4@1.8 -b", "z3@4.8.7", "z3@4.8.7 a=1", "z3@4.8.7 check-sat-using=horn", "z3@5.4.1"];
+        for solver in asked {
+            outcome.tally.answers.entry(solver.to_owned()).or_default();
+        }
+        assert_eq!(
+            outcome.solvers_to_compare(),
+            ["cvc4@1.8 -a", "z3@4.8.7", "z3@4.8.7 check-sat-using=horn", "z3@5.4.1"]
+        );
     }
 
     #[test]
