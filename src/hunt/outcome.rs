@@ -9,8 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::likeness::Likeness;
 use super::{Ended, Position, Tally};
 use crate::number::counted;
-use crate::oracle::correctness::Kind;
-use crate::solver::profile::SolverSpec;
+use crate::oracle::correctness::{Kind, program};
 
 /// The names in a hunt's folder.
 pub mod names {
@@ -189,12 +188,10 @@ impl Outcome {
 
     /// The solvers that are worth comparing on the findings: every configuration that is wrong, and of each program the first
     /// one by name, which is that without options if it took part. Tactics and sets of options make dozens of the others.
-    pub fn solvers_to_compare(&self) -> Vec<&String> {
+    pub fn solvers_to_compare(&self) -> BTreeSet<&String> {
         let mut programs = BTreeSet::new();
-        let mut is_first =
-            |solver| programs.insert(SolverSpec::parse(solver).map(|spec| (spec.name, spec.version)).ok());
-        let is_wrong = |solver| self.defects.iter().any(|defect| defect.solvers.contains(solver));
-        self.tally.answers.keys().filter(|&solver| is_first(solver) || is_wrong(solver)).collect()
+        let firsts = self.tally.answers.keys().filter(|solver| programs.insert(program(solver)));
+        firsts.chain(self.defects.iter().flat_map(|defect| &defect.solvers)).collect()
     }
 
     /// The table that is printed.
@@ -326,15 +323,12 @@ mod tests {
     fn configurations_that_nobody_accuses_are_not_compared_again() {
         let mut outcome = Outcome::of_one(Kind::Crash, 9, 1.0);
         outcome.defects[0].solvers = vec!["z3@4.8.7 check-sat-using=horn".to_owned()];
-        let asked =
-            ["cvc4@1.8 -a", "cvc4@1.8 -b", "z3@4.8.7", "z3@4.8.7 a=1", "z3@4.8.7 check-sat-using=horn", "z3@5.4.1"];
-        for solver in asked {
+        // The accused one is not among them: a finding is tried on configurations that were never drawn.
+        for solver in ["cvc4@1.8 -a", "cvc4@1.8 -b", "z3@4.8.7", "z3@4.8.7 a=1", "z3@5.4.1"] {
             outcome.tally.answers.entry(solver.to_owned()).or_default();
         }
-        assert_eq!(
-            outcome.solvers_to_compare(),
-            ["cvc4@1.8 -a", "z3@4.8.7", "z3@4.8.7 check-sat-using=horn", "z3@5.4.1"]
-        );
+        let compared = Vec::from_iter(outcome.solvers_to_compare());
+        assert_eq!(compared, ["cvc4@1.8 -a", "z3@4.8.7", "z3@4.8.7 check-sat-using=horn", "z3@5.4.1"]);
     }
 
     #[test]
