@@ -44,7 +44,7 @@ pub fn shrunk(
 
 /// STORM's own minimisation (Algorithm 2, which prints the part about depth): the fewest assertions, then the least depth, for
 /// which one of NM instances made of the instance still shows the defect. The smallest one by the bound takes its place, so
-/// that the result is within the bounds that were found; also after an interrupt. An instance that asks several times is made
+/// that the result was made within the [`Bounds`] that were found; also after an interrupt. An instance that asks several times is made
 /// of such ones. All are under the assignment of the first.
 ///
 /// # Errors

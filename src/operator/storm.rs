@@ -21,7 +21,8 @@ pub use pool::{Formula, Pools, depth, has_fragments};
 /// The bounds of Algorithm 1.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize, serde::Deserialize)]
 pub struct Bounds {
-    /// `D_max`: the deepest nesting of connectives in an assertion; predicates have depth 0.
+    /// `D_max`: the deepest nesting of connectives in a formula of the pools; predicates have depth 0. An assertion that negates
+    /// a false formula is one level deeper, as in the paper.
     pub depth: u32,
     /// `A_max`: the most assertions of an instance, at least 1.
     pub assertions: u32,
@@ -39,8 +40,7 @@ pub fn constructed_for(initial: usize) -> usize {
     (10 * initial).clamp(200, 1500)
 }
 
-/// NM, the number of instances of one seed and assignment, by the size of the initial pool: ten times that, from 300 to
-/// 1000.
+/// NM, the number of instances of one seed, by the size of the initial pool: ten times that, from 300 to 1000.
 pub fn instances_for(initial: usize) -> usize {
     (10 * initial).clamp(300, 1000)
 }

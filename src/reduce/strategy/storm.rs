@@ -10,8 +10,8 @@ use crate::reduce::size::depth;
 use crate::reduce::terms::{Kind, levels};
 use crate::smtlib::script::Script;
 
-/// Instances that are tried within each bound. The paper's NM, of which its algorithm makes so many, is 300 to 1000; a part of a
-/// script is found by fewer.
+/// Instances that are tried within each bound. The paper makes NM (300 to 1000) new instances; ours are only parts of one script,
+/// so fewer suffice.
 const INSTANCES: u32 = 16;
 
 impl Search<'_> {

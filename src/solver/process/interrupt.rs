@@ -52,9 +52,9 @@ impl Interrupt {
         self.0.store(true, Ordering::Relaxed);
     }
 
-    /// Lets the next signal end our process at once, as a second one does: for work that starts no process, has nothing to
-    /// save, and so never looks at the flag. The flag is set afterwards. Returns whether it was set before; that signal was
-    /// the first, so the caller has to stop by itself.
+    /// Lets the next signal end our process at once, as a second one does: for work that starts no process and never looks
+    /// at the flag. A file that it is writing may be left incomplete. The flag is set afterwards. Returns whether it was set
+    /// before: then a signal has come already, and the caller has to stop by itself.
     #[must_use]
     pub fn exit_on_next_signal(&self) -> bool {
         self.0.swap(true, Ordering::Relaxed)
