@@ -1,0 +1,7 @@
+(declare-fun a () String)
+(assert (= "" ""))
+(push 1)
+(assert (str.in.re "" (str.to.re a)))
+(check-sat)
+(pop 1)
+(check-sat)

@@ -1,0 +1,4 @@
+(set-option :produce-models true)
+(assert (str.< "" ""))
+(check-sat)
+(get-model)

@@ -1,0 +1,5 @@
+(set-option :produce-models true)
+(declare-fun a () Int)
+(assert (distinct "-" (str.++ (str.substr "k" 0 a) "-" (str.substr "k" 0 a))))
+(check-sat)
+(get-model)

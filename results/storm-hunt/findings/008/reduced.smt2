@@ -1,0 +1,2 @@
+(assert (not (str.in_re "a" ((_ re.^ 0) (re.* re.allchar)))))
+(check-sat)
