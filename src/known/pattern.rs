@@ -1,5 +1,7 @@
 //! A pattern: an application that makes a solver slow, with places for what does not matter in it.
 
+use std::borrow::Cow;
+
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::asserted;
@@ -133,12 +135,12 @@ impl Pattern {
             let is_headed = wanted.head == given.head || is_free && is_literal(wanted.head) && is_literal(given.head);
             let is_like = is_headed
                 && (wanted.words == given.words || is_free || self.wider && is_extension(wanted.head))
-                && wanted.binders == given.binders
-                && wanted.arguments.len() == given.arguments.len();
+                && wanted.binders == given.binders;
             if !is_like {
                 return false;
             }
-            stack.extend(wanted.arguments.iter().copied().zip(given.arguments.iter().copied()));
+            let Some(arguments) = arguments_of(terms, theirs, wanted.arguments.len()) else { return false };
+            stack.extend(wanted.arguments.iter().copied().zip(arguments.iter().copied()));
         }
         true
     }
@@ -205,6 +207,31 @@ impl Pattern {
     }
 }
 
+/// The arguments of a term if it has `count` of them, or else the pieces of a concatenation if there are that many without its
+/// brackets. Otherwise a reduction that must avoid a pattern keeps one pair of brackets, and reports the same defect again.
+fn arguments_of(terms: &Terms, term: TermId, count: usize) -> Option<Cow<'_, [TermId]>> {
+    let (head, arguments) = (terms.head(term), terms.arguments(term));
+    if arguments.len() == count {
+        return Some(Cow::Borrowed(arguments));
+    }
+    if !matches!(head, Head::Operator(op) if op.name() == "str.++") {
+        return None;
+    }
+    let (mut pieces, mut stack) = (Vec::new(), vec![term]);
+    while let Some(next) = stack.pop() {
+        if terms.head(next) == head {
+            stack.extend(terms.arguments(next).iter().rev());
+        } else {
+            pieces.push(next);
+        }
+        // Written out, a concatenation of shared terms can be exponentially long.
+        if pieces.len() + stack.len() > count {
+            return None;
+        }
+    }
+    (pieces.len() == count).then_some(Cow::Owned(pieces))
+}
+
 /// Whether anything but operators and literals occurs in a term.
 fn has_variable(terms: &Terms, root: TermId) -> bool {
     let mut stack = vec![root];
@@ -258,6 +285,21 @@ mod tests {
             |atom: &str| twice.occurs(&script(&format!("(assert {})", atom.replace('T', "(str.to_int (str.++ a a))"))));
         assert!(occurs("(= T 1)") && occurs("(= 1 T)") && occurs("(= b 1 T)"));
         assert!(!occurs("(= T 2)") && !occurs("(distinct 1 T)") && !occurs("(= T T)"));
+    }
+
+    #[test]
+    fn a_flat_concatenation_occurs_in_one_with_brackets() {
+        let around = pattern("(define-fun around ((s String)) String (str.++ s \"-\" s))");
+        let occurs = |term: &str| around.occurs(&script(&format!("(assert (= \"x\" {term}))")));
+        assert!(occurs("(str.++ (str.++ a \"-\") a)") && occurs("(str.++ a (str.++ \"-\" a))"));
+        assert!(occurs("(str.++ (str.++ a a) \"-\" (str.++ a a))"), "a place takes a concatenation");
+        assert!(!occurs("(str.++ (str.++ \"-\" a) a)"), "in another order");
+        assert!(
+            !occurs("(str.++ a \"-\")") && !occurs("(str.++ (str.++ a \"-\") (str.++ a a))"),
+            "fewer or more pieces"
+        );
+        let difference = pattern("(define-fun f ((n Int)) Int (- n 1 n))");
+        assert!(!difference.occurs(&script("(assert (= 0 (- b (- 1 b))))")), "brackets matter to other operators");
     }
 
     #[test]
