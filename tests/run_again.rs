@@ -101,6 +101,31 @@ fn a_replay_says_where_the_wrong_answers_are_and_a_run_without_counts_has_no_num
 }
 
 #[test]
+fn the_triage_of_a_run_leaves_out_what_the_run_was_told_is_known() {
+    let folder = solvers(&format!("if grep -q needle \"$1\"; then while :; do :; done; fi\n{READY}"));
+    let write = |name: &str, text: &str| fs::write(folder.path().join(name), text).expect("a file");
+    write("known.smt2", "(define-fun reported ((s String)) Bool (str.prefixof \"needle\" s))");
+    assert_done(&run(folder.path(), "mine", &["--known", "known.smt2"]));
+    let triage = |inputs: &[&str], out: &str| -> serde_json::Value {
+        let options = ["--profiles", "own.toml", "--no-explain", "--json", "--out", out];
+        let output = program(folder.path(), &[&["triage"], inputs, &options].concat());
+        assert_done(&output);
+        serde_json::from_slice(&output.stdout).expect("JSON")
+    };
+    // Another input may have just that defect.
+    write("other.smt2", "(declare-fun y () String)(assert (= y \"b\"))(check-sat)");
+    assert_eq!(triage(&["run", "other.smt2"], "both")["conditions"]["known"], serde_json::json!([]));
+
+    fs::create_dir_all(folder.path().join("run/candidates/900")).expect("a folder");
+    write(
+        "run/candidates/900/instance.smt2",
+        "(declare-fun y () String)(assert (str.prefixof \"needle\" y))(check-sat)",
+    );
+    let alone = triage(&["run"], "alone");
+    assert_eq!(alone["dropped"][0]["reason"], "explained by the known pattern reported", "{alone}");
+}
+
+#[test]
 fn what_came_after_the_search_counts_to_the_budget_of_a_run_that_is_resumed() {
     let folder = solvers(&format!("if grep -qi 'str\\|re\\.' \"$1\"; then kill -SEGV $$; fi\n{READY}"));
     assert_done(&run(folder.path(), "mine", &["--quiet", "--budget", "60s"]));

@@ -65,7 +65,7 @@ pub struct TriageArgs {
     #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = LIMITS)]
     pub jobs: NonZeroUsize,
     /// What is known already: a file of patterns, or an earlier triage or run; may be repeated. Instances that are slow
-    /// for nothing else are left out
+    /// for nothing else are left out. Patterns that all inputs got from `fuzz --known` count too
     #[arg(long, value_name = "PATH", help_heading = LEFT_OUT)]
     pub known: Vec<PathBuf>,
     /// Do not measure where the time goes and how it grows

@@ -9,7 +9,7 @@ use super::instances::scripts_at;
 use crate::known::{self, Pattern};
 
 /// The file of a defect's pattern in its folder.
-const PATTERN: &str = "pattern.smt2";
+pub(super) const PATTERN: &str = "pattern.smt2";
 
 /// The patterns at these paths, in their order.
 ///

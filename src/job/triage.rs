@@ -1,5 +1,6 @@
 //! A triage: from the raw findings of runs to few, distinct, confirmed, small defects with a report each.
 
+mod beforehand;
 mod bench;
 mod earlier;
 mod gather;
@@ -54,8 +55,8 @@ pub struct TriageRequest {
     pub confirm_limit: Option<Duration>,
     /// CPU time of solvers after which nothing is begun any more, but for the list of what there is.
     pub budget: Option<Duration>,
-    /// A file of patterns of what is known already, or an earlier triage or run with such; may be given again: instances that
-    /// are slow for nothing else are left out.
+    /// What is known already: files of patterns, and earlier triages or runs. Instances that are slow for nothing else are left
+    /// out, and so are those that a pattern explains which all inputs got from `fuzz --known`.
     pub known: Vec<PathBuf>,
     /// Leave out where the time goes and how it grows.
     pub no_explain: bool,
@@ -125,6 +126,7 @@ pub(super) fn triaged(
         let earlier = Earlier::read(&bench);
         let (mut groups, mut dropped) = bench.peel_all(&raws)?;
         earlier.stand_in(&raws, bench.target.dialect(), &mut groups, &mut dropped);
+        dropped.extend(bench.known.take_from(&mut groups, &raws));
         dropped.extend(unreadable);
         Progress::begin(&bench, &raws, &groups, dropped)?.complete(&earlier)
     })

@@ -42,7 +42,7 @@ pub struct Conditions {
     pub limit_seconds: f64,
     /// CPU time of the runs that confirm.
     pub confirm_limit_seconds: f64,
-    /// The patterns that were known beforehand.
+    /// What was known beforehand: patterns, and the files of reduced scripts that have none.
     #[serde(default)]
     pub known: Vec<String>,
 }

@@ -5,10 +5,9 @@ use std::time::{Duration, Instant};
 use anyhow::Context;
 
 use super::TriageRequest;
+use super::beforehand::Beforehand;
 use crate::job::explain::{Explainer, Observed};
-use crate::job::patterns::patterns_at;
 use crate::job::solvers::{provided, verifiers};
-use crate::known::Pattern;
 use crate::oracle::machine::Machine;
 use crate::oracle::performance::ConfirmSettings;
 use crate::oracle::prover::InstalledProver;
@@ -38,7 +37,7 @@ pub(super) struct Bench<'a> {
     pub(super) explainer: Option<Explainer>,
     pub(super) machine: Machine,
     /// What is known beforehand.
-    pub(super) known: Vec<Pattern>,
+    pub(super) known: Beforehand,
     /// What both solvers accept.
     pub(super) fragment: Fragment,
     pub(super) pool: rayon::ThreadPool,
@@ -94,7 +93,7 @@ impl<'a> Bench<'a> {
             verifiers: verifiers.into_iter().map(InstalledProver::new).collect(),
             explainer,
             machine: Machine::this(),
-            known: patterns_at(&args.known)?,
+            known: Beforehand::of(args)?,
             fragment,
             pool: rayon::ThreadPoolBuilder::new()
                 .num_threads(args.jobs.get())

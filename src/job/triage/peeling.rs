@@ -61,7 +61,7 @@ impl Bench<'_> {
         }
         let found = self.learned_by_runs(raws)?;
         let peeling = Peeling { bench: self, raws, unconfirmed: RefCell::default() };
-        let harvest = peel(candidates, &self.known, found, &peeling, &mut |defect| {
+        let harvest = peel(candidates, &self.known.patterns, found, &peeling, &mut |defect| {
             tell(defect);
             peeling.note(defect);
         })?;
@@ -180,7 +180,8 @@ impl Peeling<'_> {
         let mut unconfirmed = self.unconfirmed.borrow_mut();
         unconfirmed.retain(|raw| defect.twins.iter().all(|(twin, _)| twin != raw));
         let mut cores = defect.twins.iter().map(|(_, core)| core).chain([&defect.core]);
-        if !cores.any(|core| self.bench.has_confirmed(core, self.raws)) {
+        let bench = self.bench;
+        if !cores.any(|core| bench.has_confirmed(core, self.raws) || bench.known.file_like(&core.script).is_some()) {
             unconfirmed.insert(defect.core.raw);
         }
     }

@@ -31,7 +31,7 @@ use crate::triage::report::Like;
 use crate::triage::variants;
 
 /// A confirmed defect as the text of an issue.
-const ISSUE: &str = "issue.md";
+pub(super) const ISSUE: &str = "issue.md";
 /// The list for programs, and for reports on the run.
 pub(super) const JSON: &str = "triage.json";
 /// The folder of the defects.
@@ -145,7 +145,7 @@ impl<'a> Progress<'a> {
     fn patterns_apart_from(&self, index: usize) -> Vec<Pattern> {
         let others = self.found[..index].iter().chain(&self.found[index + 1..]).flat_map(|found| &found.members);
         let learned = others.filter_map(|member| member.trial.as_ref()).map(|trial| &trial.pattern);
-        learned.chain(&self.bench.known).cloned().collect()
+        learned.chain(&self.bench.known.patterns).cloned().collect()
     }
 
     /// Takes out a defect on which the program itself failed.

@@ -133,6 +133,39 @@ fn what_an_earlier_triage_found_out_stands_where_the_next_is_stopped() {
     assert_eq!((stopped.taken_over, stopped.dropped.len()), (0, 3), "{}", stopped.markdown());
 }
 
+/// A folder like that of an earlier triage, of defects without a pattern: the reduced script of each, and whether it is confirmed.
+fn known_without_patterns(folder: &Path, defects: &[(&str, bool)]) -> PathBuf {
+    let known = folder.join("known");
+    for (number, &(script, is_confirmed)) in defects.iter().enumerate() {
+        let cluster = known.join(format!("{CLUSTERS}/{number:03}"));
+        fs::create_dir_all(&cluster).expect("a folder");
+        fs::write(cluster.join(names::REDUCED), script).expect("a file");
+        fs::write(cluster.join(if is_confirmed { progress::ISSUE } else { REPORT }), "").expect("a file");
+    }
+    known
+}
+
+#[test]
+fn a_confirmed_defect_without_a_pattern_is_known_by_its_reduced_script() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let args = two_defects(folder.path());
+    let first = triaged(&args, &Interrupt::new(), None).expect("a result");
+    let [one, other] = &first.defects[..] else { panic!("{}", first.markdown()) };
+    let known = vec![known_without_patterns(folder.path(), &[(&one.instance, true), (&other.instance, false)])];
+    let args = TriageRequest { known, ..args };
+    let again = triaged(&args, &Interrupt::new(), None).expect("a result");
+    let list = again.markdown();
+    assert_eq!(again.defects.iter().map(|defect| &defect.instance).collect::<Vec<_>>(), [&other.instance], "{list}");
+    assert!(list.contains(&format!("- {}: the same defect as the known ", one.members[0].name)), "{list}");
+
+    // The budget pays for one confirmation, and known defects need none.
+    let known = vec![known_without_patterns(folder.path(), &[(&one.instance, true), (&other.instance, true)])];
+    let (confirm_limit, budget) = (Some(Duration::from_mins(20)), Some(Duration::from_mins(100)));
+    let args = TriageRequest { known, confirm_limit, budget, out: folder.path().join("limited"), ..args };
+    let list = triaged(&args, &Interrupt::new(), None).expect("a result").markdown();
+    assert_eq!(list.matches("the same defect as the known").count(), 2, "{list}");
+}
+
 #[test]
 fn no_more_is_reduced_than_the_budget_can_confirm() {
     // A confirmation is reckoned at an hour; none is run.
