@@ -125,7 +125,8 @@ pub fn dash(series: usize) -> Option<(f64, f64)> {
         Some((4.0, 8.0)),
         Some((1.5, 4.0)),
     ];
-    DASHES[series % DASHES.len()]
+    // Where the colours begin again, the dashes shift by one, so that no two of the first 64 series look alike.
+    DASHES[(series - series / SERIES_COLOURS) % DASHES.len()]
 }
 
 /// The shapes of markers, in the order in which series take them.
@@ -186,5 +187,13 @@ mod tests {
         assert!(Ink::all().all(|ink| Ink::of(ink.colour().rgb()) == ink), "no two inks have one colour");
         assert_eq!(Ink::Series(8).hex(), Ink::Series(0).hex());
         assert_eq!(Ink::Paper.hex().0, "#ffffff");
+    }
+
+    #[test]
+    fn series_of_one_colour_have_different_dashes() {
+        for series in 0..SERIES_COLOURS * SERIES_COLOURS {
+            let mut same_colour = (series % SERIES_COLOURS..series).step_by(SERIES_COLOURS);
+            assert!(same_colour.all(|earlier| dash(earlier) != dash(series)), "series {series}");
+        }
     }
 }
