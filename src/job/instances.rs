@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Context;
 
 use super::input::is_standard_input;
-use crate::record::names::REDUCED;
+use crate::record::names::{PATTERN, REDUCED};
 
 /// A script's file, and what else is known of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,8 +46,6 @@ impl Instance {
 
 /// The file that holds a defect's script in its folder.
 const INSTANCE: &str = "instance.smt2";
-/// The file that holds the pattern of what makes it slow.
-const PATTERN: &str = "pattern.smt2";
 /// The file that holds an assignment that satisfies it.
 const ASSIGNMENT: &str = "assignment.smt2";
 /// The folders of a run, of a triage, or of a hunt, that hold defects; and, if those are wanted too, that of the candidates.

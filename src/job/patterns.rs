@@ -7,9 +7,7 @@ use anyhow::{Context, ensure};
 use super::input::read;
 use super::instances::scripts_at;
 use crate::known::{self, Pattern};
-
-/// The file of a defect's pattern in its folder.
-pub(super) const PATTERN: &str = "pattern.smt2";
+use crate::record::names::PATTERN;
 
 /// The patterns at these paths, in their order.
 ///
@@ -18,22 +16,37 @@ pub(super) const PATTERN: &str = "pattern.smt2";
 pub(crate) fn patterns_at(paths: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
     let mut patterns = Vec::new();
     for path in paths {
-        for file in files_at(path)? {
-            let text = read(&file)?;
-            patterns.extend(known::read(&text, &file.display().to_string()).context("a pattern cannot be read")?);
-        }
+        patterns.extend(patterns_and_others_at(path, |_| false)?.0);
     }
     Ok(patterns)
 }
 
-fn files_at(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
+/// The patterns at a path and, if it is a folder, the other scripts in it that are `wanted`.
+///
+/// # Errors
+/// A path that cannot be read, a file that holds no pattern, or a folder with neither a pattern nor a wanted script.
+pub(super) fn patterns_and_others_at(
+    path: &Path,
+    wanted: fn(&Path) -> bool,
+) -> anyhow::Result<(Vec<Pattern>, Vec<PathBuf>)> {
     if !path.is_dir() {
-        return Ok(vec![path.to_owned()]);
+        return Ok((patterns_in(path)?, Vec::new()));
     }
-    let mut files = scripts_at(path)?;
-    files.retain(|file| file.file_name().is_some_and(|name| name == PATTERN));
-    ensure!(!files.is_empty(), "{} has no {PATTERN} in it: no defect's pattern was learned there", path.display());
-    Ok(files)
+    let (mut patterns, mut others) = (Vec::new(), Vec::new());
+    for file in scripts_at(path)? {
+        if file.ends_with(PATTERN) {
+            patterns.extend(patterns_in(&file)?);
+        } else if wanted(&file) {
+            others.push(file);
+        }
+    }
+    let is_empty = patterns.is_empty() && others.is_empty();
+    ensure!(!is_empty, "{} has no {PATTERN} in it: no defect's pattern was learned there", path.display());
+    Ok((patterns, others))
+}
+
+fn patterns_in(file: &Path) -> anyhow::Result<Vec<Pattern>> {
+    known::read(&read(file)?, &file.display().to_string()).context("a pattern cannot be read")
 }
 
 #[cfg(test)]

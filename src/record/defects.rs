@@ -39,7 +39,6 @@ pub(super) const STATE: &str = "defect.json";
 pub(super) const INSTANCE: &str = "instance.smt2";
 pub(super) const RUNS: &str = "runs.csv";
 const REPORT: &str = "report.md";
-const PATTERN: &str = "pattern.smt2";
 /// Why a suspicion is a defect that a triage has confirmed.
 pub const BY_TRIAGE: &str = "confirmed by the triage";
 /// What a candidate's report says until a confirmation has ended.
@@ -77,7 +76,7 @@ impl DefectStore {
                     let bytes = fs::read(home.join(name)).map_err(RecordError::read(&home.join(name)))?;
                     write_atomically(&here.join(name), &bytes)?;
                 }
-                for name in [names::REDUCED, PATTERN, CONFIRMED, CONFIRMATION] {
+                for name in [names::REDUCED, names::PATTERN, CONFIRMED, CONFIRMATION] {
                     if let Ok(bytes) = fs::read(home.join(name)) {
                         write_atomically(&here.join(name), &bytes)?;
                     }
@@ -273,7 +272,7 @@ pub fn read_defect(folder: &Path) -> Result<Option<DefectRecord>, RecordError> {
 
 fn write_findings(folder: &Path, findings: Findings<'_>) -> Result<(), RecordError> {
     let Findings { report, reduced, pattern } = findings;
-    for (name, text) in [(REPORT, report), (names::REDUCED, reduced), (PATTERN, pattern)] {
+    for (name, text) in [(REPORT, report), (names::REDUCED, reduced), (names::PATTERN, pattern)] {
         if let Some(text) = text {
             write_atomically(&folder.join(name), text.as_bytes())?;
         }

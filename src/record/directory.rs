@@ -31,6 +31,8 @@ pub mod names {
     pub const DEFECTS: &str = "defects";
     /// The reduced script, in the folder of a defect.
     pub const REDUCED: &str = "reduced.smt2";
+    /// The pattern of what makes that script slow, in the same folder.
+    pub const PATTERN: &str = "pattern.smt2";
     /// Suspicions that are not confirmed, one folder each.
     pub const CANDIDATES: &str = "candidates";
     /// What was learned of candidates.

@@ -9,8 +9,7 @@ use super::gather::{Raw, runs_of_these_solvers};
 use super::progress::ISSUE;
 use super::reductions::Group;
 use crate::job::input::read_script;
-use crate::job::instances::scripts_at;
-use crate::job::patterns::{PATTERN, patterns_at};
+use crate::job::patterns::patterns_and_others_at;
 use crate::job::recorded::recorded;
 use crate::known::{self, Pattern};
 use crate::record::names;
@@ -46,13 +45,10 @@ impl Beforehand {
     }
 
     fn read(&mut self, path: &Path) -> anyhow::Result<()> {
-        let files = if path.is_dir() { scripts_at(path)? } else { Vec::new() };
-        let reduced: Vec<&PathBuf> = files.iter().filter(|file| is_defect_without_pattern(file)).collect();
-        if reduced.is_empty() || files.iter().any(|file| file.ends_with(PATTERN)) {
-            self.add(patterns_at(&[path.to_owned()])?);
-        }
+        let (patterns, reduced) = patterns_and_others_at(path, is_defect_without_pattern)?;
+        self.add(patterns);
         for file in reduced {
-            self.shapes.push((shape(&read_script(file)?.0), file.clone()));
+            self.shapes.push((shape(&read_script(&file)?.0), file));
         }
         Ok(())
     }
@@ -111,5 +107,5 @@ fn known_to_all_inputs(args: &TriageRequest) -> anyhow::Result<Vec<String>> {
 fn is_defect_without_pattern(file: &Path) -> bool {
     let has_beside = |name: &str| file.with_file_name(name).is_file();
     let is_in_defects = file.ancestors().nth(2).is_some_and(|folder| folder.ends_with(names::DEFECTS));
-    file.ends_with(names::REDUCED) && (is_in_defects || has_beside(ISSUE)) && !has_beside(PATTERN)
+    file.ends_with(names::REDUCED) && (is_in_defects || has_beside(ISSUE)) && !has_beside(names::PATTERN)
 }

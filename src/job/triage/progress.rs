@@ -19,7 +19,7 @@ use crate::job::place::remove_folder;
 use crate::known::Pattern;
 use crate::oracle::evidence::{Instance, as_found};
 use crate::oracle::prover::Prover;
-use crate::record::names::REDUCED;
+use crate::record::names::{PATTERN, REDUCED};
 use crate::record::write_atomically;
 use crate::report;
 use crate::solver::process::Limits;
@@ -259,7 +259,7 @@ impl<'a> Progress<'a> {
         write("instance.smt2", &self.raws[chosen.raw].text)?;
         write(REDUCED, &defect.instance)?;
         if let Some(pattern) = &defect.pattern {
-            write("pattern.smt2", &pattern.text)?;
+            write(PATTERN, &pattern.text)?;
         }
         let mut report = defect.markdown(evidence.as_deref());
         let found = &self.raws[chosen.raw].text;
