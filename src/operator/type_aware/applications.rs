@@ -8,7 +8,7 @@ use super::expressions::Expressions;
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::operator_set::OperatorSet;
 use crate::smtlib::script::{Command, Script};
-use crate::smtlib::signature::table;
+use crate::smtlib::signature::{Op, table};
 use crate::smtlib::sort::Sort;
 use crate::smtlib::term::Head;
 
@@ -88,7 +88,8 @@ impl<'a> Applications<'a> {
         for instance in table().instances(sort, expressions.sorts()) {
             // Values are no replacements: the paper's operators take arguments.
             let is_wanted = self.only.is_none_or(|only| only.contains(instance.op));
-            if is_wanted && !instance.parameters.is_empty() && fragment.operators.contains(instance.op) {
+            let is_admitted = is_wanted && !instance.parameters.is_empty() && fragment.operators.contains(instance.op);
+            if is_admitted && !is_read_as_another(instance.op, &instance.parameters) {
                 let further = instance.further();
                 let head = Head::Operator(instance.op);
                 add(Application { head, indices: instance.indices, parameters: instance.parameters, further });
@@ -103,7 +104,33 @@ impl<'a> Applications<'a> {
     }
 }
 
+/// Whether the parser takes `op` at these sorts for another operator of the same name. A curried function fits both
+/// signatures of `@`, and a mutant must be read again as what it is.
+fn is_read_as_another(op: Op, parameters: &[Sort]) -> bool {
+    table().resolve(op.name(), &[], parameters).is_ok_and(|(read, _)| read != op)
+}
+
 /// Whether any term of the sort may be an argument. Not so for constant arrays, whose element must be a value.
 pub(super) fn takes_any_term(head: Head) -> bool {
     !matches!(head, Head::Verbatim(name) if name.as_str().starts_with("(as const"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::smtlib::parser::{ParseOptions, parse};
+
+    #[test]
+    fn a_curried_function_is_applied_with_one_signature_of_the_two_that_fit() {
+        let text = "(declare-const f (-> Int Int Int)) (assert (= (@ f 0) (@ f 1)))";
+        let script = parse(text, "test", &ParseOptions { dialect: None }).expect("a script");
+        let terms = &script.terms;
+        let applied = terms.parts(terms.parts(script.assertions().next().expect("an assertion")).arguments[0]);
+        let sorts: Vec<Sort> = applied.arguments.iter().map(|&it| terms.sort(it)).collect();
+        let mut fitting = table().instances(applied.sort, &[sorts[0], sorts[1], applied.sort]);
+        fitting.retain(|each| each.op.name() == "@" && each.parameters == sorts);
+        assert_eq!(fitting.len(), 2);
+        fitting.retain(|each| !is_read_as_another(each.op, &each.parameters));
+        assert_eq!(fitting.iter().map(|each| Head::Operator(each.op)).collect::<Vec<_>>(), [applied.head]);
+    }
 }
