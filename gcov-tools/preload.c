@@ -73,14 +73,17 @@ static int is_unit(const struct object *object, const struct unit *unit)
 {
     if (!is_version(unit->version) || !is_data_file(object, unit->filename))
         return 0;
-    if (unit->version >> 16 != GCC_12)
+    if (counter_kinds(unit) == 0)
         return 1; /* its other fields may lie elsewhere; add_unit refuses it */
-    uintptr_t functions = (uintptr_t)unit->functions;
-    size_t bytes = (size_t)unit->function_count * sizeof unit->functions[0];
+    const struct function_list *list = functions_of(unit);
+    if (!holds(object, (uintptr_t)list, sizeof *list))
+        return 0;
+    uintptr_t functions = (uintptr_t)list->functions;
+    size_t bytes = (size_t)list->count * sizeof list->functions[0];
     if (functions % sizeof(void *) != 0 || !holds(object, functions, bytes))
         return 0;
-    for (uint32_t i = 0; i < unit->function_count; i++) {
-        uintptr_t function = (uintptr_t)unit->functions[i];
+    for (uint32_t i = 0; i < list->count; i++) {
+        uintptr_t function = (uintptr_t)list->functions[i];
         if (function != 0 && (function % sizeof(void *) != 0 || !holds(object, function, sizeof(struct function))))
             return 0;
     }

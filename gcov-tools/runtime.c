@@ -1,6 +1,6 @@
 /* The runtime of an instrumented solver: its execution counters live in memory that the fuzzer shares.
  *
- * Link this object before -lgcov into a program compiled by GCC 12 with --coverage. It defines what
+ * Link this object before -lgcov into a program compiled by GCC 12 to 15 with --coverage. It defines what
  * the instrumented code asks for (__gcov_init, __gcov_exit, ...), so libgcov is never pulled in
  * and no .gcda file is ever written. How the counters are shared stands in shared_counters.h, which must lie beside
  * this file. Without the variable MULSTRINGFUZZ_COUNTERS in the environment nothing is done.
@@ -10,10 +10,6 @@
 #include <stdarg.h>
 
 #include "shared_counters.h"
-
-#if !defined(__GNUC__) || defined(__clang__) || __GNUC__ != 12
-#error "gcov-tools/runtime.c knows the counter tables of GCC 12 only; compile the solver and this file with gcc-12"
-#endif
 
 extern char __bss_start[] __attribute__((visibility("hidden")));
 extern char _end[] __attribute__((visibility("hidden")));

@@ -25,12 +25,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* What GCC 12 emits for each translation unit (its gcov-io.h describes the fields). */
-enum { COUNTER_KINDS = 8 };
-
-/* The upper half of the version in its tables: "B2", whatever the minor version. */
-enum { GCC_12 = 0x4232 };
-
+/* What GCC emits for each translation unit (its gcov-io.h describes the fields). */
 struct counter_array {
     uint32_t count;
     int64_t *values;
@@ -52,10 +47,35 @@ struct unit {
     uint32_t stamp;
     uint32_t checksum;
     const char *filename;
-    void (*merge[COUNTER_KINDS])(int64_t *, uint32_t);
-    uint32_t function_count;
+    void (*merge[])(int64_t *, uint32_t); /* one for each kind of counter, then a struct function_list */
+};
+
+struct function_list {
+    uint32_t count;
     const struct function *const *functions;
 };
+
+/* The kinds of counter that the unit's compiler knows, or 0 if we do not know that compiler. The unit decides, not the
+ * compiler of this file: preload.c meets programs of any. Keep in step with src/solver/gcc.rs. */
+static int counter_kinds(const struct unit *unit)
+{
+    switch (unit->version >> 16) {
+    case 0x4232: /* "B2": GCC 12 */
+    case 0x4233:
+        return 8;
+    case 0x4234: /* adds conditions */
+        return 9;
+    case 0x4235: /* adds paths */
+        return 10;
+    default:
+        return 0;
+    }
+}
+
+static const struct function_list *functions_of(const struct unit *unit)
+{
+    return (const struct function_list *)(const void *)&unit->merge[counter_kinds(unit)];
+}
 
 /* Keep in step with src/coverage/channel.rs. */
 static const uint64_t MAGIC = 0x31305352544e4353; /* "SCNTRS01" */
@@ -77,7 +97,11 @@ struct header {
 };
 
 enum { MAX_UNITS = 65536 };
-static const struct unit *units[MAX_UNITS];
+/* The list is noted here because preload.c clears the version that says where it is. */
+static struct known_unit {
+    const struct unit *unit;
+    const struct function_list *list;
+} units[MAX_UNITS];
 static uint32_t unit_count;
 static uint64_t problems;
 static int descriptor = -1;
@@ -184,12 +208,12 @@ static void move_image(uintptr_t start, uintptr_t end)
 /* Notes a translation unit that has counters. */
 static void add_unit(const struct unit *unit)
 {
-    if (unit->version >> 16 != GCC_12)
+    if (counter_kinds(unit) == 0)
         problems |= PROBLEM_VERSION;
     else if (unit_count == MAX_UNITS)
         problems |= PROBLEM_TOO_MANY_UNITS;
     else
-        units[unit_count++] = unit;
+        units[unit_count++] = (struct known_unit){ unit, functions_of(unit) };
 }
 
 static uint64_t mix(uint64_t hash, uint64_t value)
@@ -208,9 +232,8 @@ static uint64_t image_position(const struct function *function)
     return at - image_start;
 }
 
-static int counted_here(const struct unit *unit, uint32_t index)
+static int counted_here(const struct unit *unit, const struct function *function)
 {
-    const struct function *function = unit->functions[index];
     return unit->merge[0] != NULL && function != NULL && function->key == unit;
 }
 
@@ -219,13 +242,14 @@ static uint64_t layout_name(void)
 {
     uint64_t hash = mix(MAGIC, image_end - image_start);
     for (uint32_t i = 0; i < unit_count; i++) {
-        const struct unit *unit = units[i];
-        uint32_t ends[2] = { 0, unit->function_count - 1 };
+        const struct unit *unit = units[i].unit;
+        const struct function_list *list = units[i].list;
+        uint32_t ends[2] = { 0, list->count - 1 };
         hash = mix(hash, ((uint64_t)unit->stamp << 32) | unit->checksum);
-        hash = mix(hash, ((uintptr_t)unit - image_start) ^ unit->function_count);
-        for (int end = 0; end < 2 && unit->function_count > 0; end++)
-            if (counted_here(unit, ends[end]))
-                hash = mix(hash, image_position(unit->functions[ends[end]]));
+        hash = mix(hash, ((uintptr_t)unit - image_start) ^ list->count);
+        for (int end = 0; end < 2 && list->count > 0; end++)
+            if (counted_here(unit, list->functions[ends[end]]))
+                hash = mix(hash, image_position(list->functions[ends[end]]));
     }
     return hash == 0 ? 1 : hash;
 }
@@ -253,19 +277,19 @@ static void append(struct table *table, const void *data, size_t length)
 
 /* Per unit: stamp, checksum, name length, function count, name; per function: ident, line checksum,
  * graph checksum, counter count (32 bits each), image position (64 bits). */
-static void append_unit(struct table *table, const struct unit *unit)
+static void append_unit(struct table *table, const struct unit *unit, const struct function_list *list)
 {
     uint32_t kept = 0;
-    for (uint32_t i = 0; i < unit->function_count; i++)
-        kept += (uint32_t)counted_here(unit, i);
+    for (uint32_t i = 0; i < list->count; i++)
+        kept += (uint32_t)counted_here(unit, list->functions[i]);
     uint32_t name_length = (uint32_t)strlen(unit->filename);
     uint32_t head[4] = { unit->stamp, unit->checksum, name_length, kept };
     append(table, head, sizeof head);
     append(table, unit->filename, name_length);
-    for (uint32_t i = 0; i < unit->function_count; i++) {
-        if (!counted_here(unit, i))
+    for (uint32_t i = 0; i < list->count; i++) {
+        if (!counted_here(unit, list->functions[i]))
             continue;
-        const struct function *function = unit->functions[i];
+        const struct function *function = list->functions[i];
         uint32_t identity[4] = { function->ident, function->line_checksum, function->graph_checksum,
                                  function->arrays[0].count };
         uint64_t position = image_position(function);
@@ -292,7 +316,7 @@ static void describe_layout(void)
             table.bytes = mmap(NULL, table.capacity, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
             if (table.bytes != MAP_FAILED) {
                 for (uint32_t i = 0; i < unit_count; i++)
-                    append_unit(&table, units[i]);
+                    append_unit(&table, units[i].unit, units[i].list);
                 if (!write_all(table.bytes, table.length, header.table_offset))
                     problems |= PROBLEM_WRITE;
                 header.table_length = table.length;

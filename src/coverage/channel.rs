@@ -142,7 +142,7 @@ impl CounterChannel {
         let [magic, _, state, problems, layout, image_offset, image_length, table_offset, table_length, _] = numbers;
         let reason = match state {
             0 if problems & 16 != 0 => {
-                "the program that ran has no translation unit with coverage; build it with gcc-12 --coverage"
+                "the program that ran has no translation unit with coverage; build it with gcc --coverage"
             }
             0 => {
                 "it never took the shared memory up; link it with gcov-tools/runtime.c, or set counters = \"preload\" \
@@ -151,7 +151,7 @@ impl CounterChannel {
             1 => "it ended before its translation units had registered",
             REGISTERED if problems & 1 != 0 => "some counters lie in a shared library; link the solver statically",
             REGISTERED if problems & 2 != 0 => "it has more translation units than the runtime can hold",
-            REGISTERED if problems & 4 != 0 => "some translation units were not compiled by GCC 12",
+            REGISTERED if problems & 4 != 0 => "some translation units were not compiled by GCC 12 to 15",
             REGISTERED if problems != 0 => "the shared memory could not be written",
             REGISTERED if magic == MAGIC && image_length <= IMAGE_LIMIT => {
                 return Ok(Header { layout, image_offset, image_length, table_offset, table_length });
@@ -268,7 +268,7 @@ mod tests {
             (1, 0, "before its translation units had registered"),
             (REGISTERED, 1, "in a shared library"),
             (REGISTERED, 2, "more translation units than"),
-            (REGISTERED, 4, "not compiled by GCC 12"),
+            (REGISTERED, 4, "not compiled by GCC 12 to 15"),
             (REGISTERED, 8, "could not be written"),
         ];
         for (state, problems, why) in cases {

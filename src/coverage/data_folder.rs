@@ -5,6 +5,7 @@
 //! a killed run covered, too.
 
 use std::fs;
+use std::os::unix::fs::FileExt;
 use std::path::Path;
 
 use super::counters::Counters;
@@ -86,15 +87,23 @@ pub fn write_data_folder(
         let data = stem.with_added_extension("gcda");
         let parent = data.parent().unwrap_or(folder);
         fs::create_dir_all(parent).map_err(CoverageError::io("make", parent))?;
-        fs::write(&data, gcda::write(&Data { stamp: unit.identity.stamp, functions }))
+        let target = notes.join(&unit.path).with_added_extension("gcno");
+        fs::write(&data, gcda::write_as(&Data { stamp: unit.identity.stamp, functions }, version_of(&target)?))
             .map_err(CoverageError::io("write", &data))?;
         let link = stem.with_added_extension("gcno");
         if !link.is_symlink() {
-            let target = notes.join(&unit.path).with_added_extension("gcno");
             std::os::unix::fs::symlink(target, &link).map_err(CoverageError::io("make", &link))?;
         }
     }
     Ok(())
+}
+
+/// The compiler's version stamp in a notes file: its second word.
+fn version_of(notes: &Path) -> Result<u32, CoverageError> {
+    let mut word = [0; 4];
+    let read = fs::File::open(notes).and_then(|file| file.read_exact_at(&mut word, 4));
+    read.map_err(CoverageError::io("read", notes))?;
+    Ok(u32::from_le_bytes(word))
 }
 
 #[cfg(test)]

@@ -16,8 +16,8 @@ pub enum CoverageError {
         /// The reason.
         source: std::io::Error,
     },
-    /// A notes or data file was written by another compiler version than GCC 12.
-    #[error("{} was written by GCC {version}; only the format of GCC 12 is known: build the solver with gcc-12", path.display())]
+    /// A notes or data file was written by another compiler version than GCC 12 to 15.
+    #[error("{} was written by GCC {version}; only the formats of GCC 12 to 15 are known: build the solver with one of them", path.display())]
     Version {
         /// The `.gcno` or `.gcda` file.
         path: PathBuf,

@@ -3,14 +3,14 @@
 use std::path::Path;
 
 use super::error::CoverageError;
-use super::words::{Malformed, Words, compiler_version, is_gcc_12};
+use super::words::{Malformed, Words, compiler_version, is_supported};
 
 const MAGIC: u32 = u32::from_be_bytes(*b"gcda");
 const TAG_FUNCTION: u32 = 0x0100_0000;
 const TAG_ARC_COUNTERS: u32 = 0x01a1_0000;
 const TAG_OBJECT_SUMMARY: u32 = 0xa100_0000;
-/// The version stamp of files that we write: GCC 12.2.
-const WRITTEN_VERSION: u32 = u32::from_be_bytes(*b"B22*");
+/// The version stamp of files that we write without notes to take it from: GCC 12.2.
+const DEFAULT_VERSION: u32 = u32::from_be_bytes(*b"B22*");
 
 /// A function of a data file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub struct Data {
 ///
 /// # Errors
 /// [`CoverageError::Corrupt`] for anything but a data file, [`CoverageError::Version`] for another
-/// compiler than GCC 12.
+/// compiler than GCC 12 to 15.
 pub fn read(bytes: &[u8], path: &Path) -> Result<Data, CoverageError> {
     let mut words = Words::new(bytes);
     let corrupt = |error: Malformed| {
@@ -50,7 +50,7 @@ pub fn read(bytes: &[u8], path: &Path) -> Result<Data, CoverageError> {
         return Err(corrupt(Malformed { reason: "the magic word is missing", offset: 0 }));
     }
     let version = words.word().map_err(corrupt)?;
-    if !is_gcc_12(version) {
+    if !is_supported(version) {
         return Err(CoverageError::Version { path: path.to_path_buf(), version: compiler_version(version) });
     }
     records(&mut words).map_err(corrupt)
@@ -58,7 +58,7 @@ pub fn read(bytes: &[u8], path: &Path) -> Result<Data, CoverageError> {
 
 fn records(words: &mut Words<'_>) -> Result<Data, Malformed> {
     let stamp = words.word()?;
-    words.word()?; // the unit's checksum, which GCC 12 does not write into the notes
+    words.word()?; // the unit's checksum, which GCC does not write into the notes
     let mut functions: Vec<FunctionData> = Vec::new();
     let mut in_function = false;
     while !words.is_at_end() {
@@ -92,8 +92,13 @@ fn records(words: &mut Words<'_>) -> Result<Data, Malformed> {
 
 /// A data file with these contents, of one run. The compiler's own tools read it.
 pub fn write(data: &Data) -> Vec<u8> {
+    write_as(data, DEFAULT_VERSION)
+}
+
+/// The same with this version stamp: `lcov` refuses data whose version is not that of the notes.
+pub(super) fn write_as(data: &Data, version: u32) -> Vec<u8> {
     let length = |words: usize| (4 * words) as u32;
-    let mut words = vec![MAGIC, WRITTEN_VERSION, data.stamp, 0];
+    let mut words = vec![MAGIC, version, data.stamp, 0];
     words.extend([TAG_OBJECT_SUMMARY, length(2), 1, 0]);
     for function in &data.functions {
         words.extend([TAG_FUNCTION, length(3), function.ident, function.line_checksum, function.graph_checksum]);

@@ -1,9 +1,9 @@
-//! Reader of `.gcno` notes files, in the format of GCC 12: the flow graph and lines of each function of a unit.
+//! Reader of `.gcno` notes files, in the format of GCC 12 to 15: the flow graph and lines of each function of a unit.
 
 use std::path::Path;
 
 use super::error::CoverageError;
-use super::words::{Malformed, Words, compiler_version, is_gcc_12};
+use super::words::{Malformed, Words, compiler_version, is_supported};
 
 /// The magic word of a notes file.
 const MAGIC: u32 = u32::from_be_bytes(*b"gcno");
@@ -21,7 +21,7 @@ const ARC_FAKE: u32 = 2;
 pub struct Notes {
     /// Chosen by the compiler for this compilation; the program carries the same.
     pub stamp: u32,
-    /// Checksum field; GCC 12 leaves it 0 in notes.
+    /// Checksum field; GCC leaves it 0 in notes.
     pub checksum: u32,
     /// The folder in which the compiler ran: relative source names start there.
     pub working_folder: String,
@@ -99,7 +99,7 @@ pub const IDENTITY_LENGTH: usize = 16;
 ///
 /// # Errors
 /// [`CoverageError::Corrupt`] for anything but a notes file, [`CoverageError::Version`] for another
-/// compiler than GCC 12.
+/// compiler than GCC 12 to 15.
 pub fn read_identity(bytes: &[u8], path: &Path) -> Result<Identity, CoverageError> {
     identity(&mut Words::new(bytes), path)
 }
@@ -140,7 +140,7 @@ fn identity(words: &mut Words<'_>, path: &Path) -> Result<Identity, CoverageErro
         return Err(corrupt(path, Malformed { reason: "the magic word is missing", offset: 0 }));
     }
     let version = words.word().map_err(|error| corrupt(path, error))?;
-    if !is_gcc_12(version) {
+    if !is_supported(version) {
         return Err(CoverageError::Version { path: path.to_path_buf(), version: compiler_version(version) });
     }
     let stamp = words.word().map_err(|error| corrupt(path, error))?;

@@ -83,7 +83,7 @@ pub(crate) fn read(table: &[u8], image: u64, map: &CoverageMap) -> Result<Layout
     let mut places = Vec::with_capacity(map.function_count());
     while !words.is_at_end() {
         let stamp = words.word()?;
-        words.word()?; // the unit's checksum, which GCC 12 does not write into the notes
+        words.word()?; // the unit's checksum, which GCC does not write into the notes
         let name_length = words.word()? as usize;
         let functions = words.word()?;
         let name = String::from_utf8_lossy(words.take(name_length)?).into_owned();

@@ -1,5 +1,7 @@
 //! The lexical layer that `.gcno` and `.gcda` files share: 32-bit words, strings, and the compiler's stamp.
 
+use crate::solver::gcc;
+
 /// Why a read failed: the file ended, or a string is not closed. Carries the offset in bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Malformed {
@@ -70,22 +72,23 @@ impl<'a> Words<'a> {
     }
 }
 
-/// The version that a stamp such as `B22*` (GCC 12.2) tells: the first letter and digit are the major
+/// The major and minor version that a stamp such as `B22*` (GCC 12.2) tells: the first letter and digit are the major
 /// version in base ten with `A` for zero, then the minor version.
-pub(crate) fn compiler_version(stamp: u32) -> String {
+fn version(stamp: u32) -> Option<(u32, u8)> {
     let [letter, digit, minor, _] = stamp.to_be_bytes();
     let sound = letter.is_ascii_uppercase() && digit.is_ascii_digit() && minor.is_ascii_digit();
-    if sound {
-        let major = u32::from(letter - b'A') * 10 + u32::from(digit - b'0');
-        format!("{major}.{}", minor - b'0')
-    } else {
-        format!("(unknown version stamp {stamp:#010x})")
-    }
+    sound.then(|| (u32::from(letter - b'A') * 10 + u32::from(digit - b'0'), minor - b'0'))
 }
 
-/// Whether a stamp is one of GCC 12's (any minor version, released or not).
-pub(crate) fn is_gcc_12(stamp: u32) -> bool {
-    stamp >> 16 == u32::from(u16::from_be_bytes(*b"B2"))
+/// The compiler's version, for messages.
+pub(crate) fn compiler_version(stamp: u32) -> String {
+    let unknown = || format!("(unknown version stamp {stamp:#010x})");
+    version(stamp).map_or_else(unknown, |(major, minor)| format!("{major}.{minor}"))
+}
+
+/// Whether we read the files of the compiler with this stamp (any minor version, released or not).
+pub(crate) fn is_supported(stamp: u32) -> bool {
+    version(stamp).is_some_and(|(major, _)| gcc::MAJORS.contains(&major))
 }
 
 #[cfg(test)]
@@ -96,7 +99,11 @@ mod tests {
     fn stamps_tell_the_compiler() {
         assert_eq!(compiler_version(u32::from_be_bytes(*b"B22*")), "12.2");
         assert_eq!(compiler_version(u32::from_be_bytes(*b"A94*")), "9.4");
-        assert!(is_gcc_12(u32::from_be_bytes(*b"B22*")) && !is_gcc_12(u32::from_be_bytes(*b"B33*")));
+        let stamps = [b"B14*", b"B22*", b"B33*", b"B42*", b"B52*", b"B61*"];
+        assert_eq!(
+            stamps.map(|stamp| is_supported(u32::from_be_bytes(*stamp))),
+            [false, true, true, true, true, false]
+        );
         assert!(compiler_version(7).contains("0x00000007"));
     }
 

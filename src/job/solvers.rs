@@ -2,19 +2,22 @@
 
 use std::num::NonZeroUsize;
 use std::path::Path;
+use std::sync::Arc;
 
 use crate::console::SetupStatus;
 use crate::oracle::prover::InstalledProver;
 use crate::solver::installed::Solver;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::{Profiles, SolverSpec};
-use crate::solver::provision::{Cache, ProvisionError, Setup, find, known_profiles, provide_newest, self_test};
+use crate::solver::provision::{
+    Cache, ProvisionError, Setup, check_requirements, find, known_profiles, provide_newest, self_test,
+};
 
 /// Gets every solver that is asked for. One that cannot be got does not keep the others from being got: the second value is
 /// the first one's error, which has been told.
 ///
 /// # Errors
-/// Profiles that cannot be read, or an interrupt.
+/// Profiles that cannot be read, a machine that lacks what it takes, or an interrupt.
 pub(crate) fn set_up(
     wanted: &[SolverSpec],
     profiles: Option<&Path>,
@@ -23,6 +26,10 @@ pub(crate) fn set_up(
 ) -> anyhow::Result<(Vec<Solver>, Option<ProvisionError>)> {
     let cache = Cache::locate()?;
     let profiles = known_profiles(profiles, &cache)?;
+    check_requirements(
+        wanted,
+        &Setup { profiles: &profiles, cache: &cache, progress: Arc::new(|_| {}), interrupt, jobs },
+    )?;
     let mut failure = None;
     let mut ready = Vec::new();
     for spec in wanted {

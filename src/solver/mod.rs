@@ -9,3 +9,4 @@ pub mod profile;
 pub mod provision;
 pub mod seed;
 pub mod tactic;
+pub(crate) mod gcc;

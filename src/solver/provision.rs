@@ -6,6 +6,7 @@
 
 mod archive;
 mod c_source;
+mod compiler;
 mod crates;
 mod debian;
 mod error;
@@ -18,7 +19,9 @@ mod probe;
 mod pypi;
 mod recipe;
 mod record;
+mod requirements;
 mod tool;
+mod unpack;
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -34,6 +37,7 @@ pub use preload::preload_library;
 pub use probe::{probe, self_test};
 pub use record::Installed;
 pub(super) use record::join;
+use requirements::Requirement;
 
 /// How often one that waits for another's setup looks again.
 const LOCK_POLL: Duration = Duration::from_millis(200);
@@ -192,6 +196,22 @@ pub fn find_working(
     Ok(solver)
 }
 
+/// Checks that the machine has all that it takes to get those of `specs` that are not there yet.
+///
+/// # Errors
+/// [`ProvisionError::MissingProgram`] names everything that is missing, and the command that installs it.
+pub(crate) fn check_requirements(specs: &[SolverSpec], setup: &Setup<'_>) -> Result<(), ProvisionError> {
+    let (mut names, mut required) = (Vec::new(), Vec::new());
+    for spec in specs {
+        let is_missing = matches!(find(spec, setup.profiles, setup.cache), Err(ProvisionError::NotInstalled { .. }));
+        if is_missing && let Ok((profile, _)) = setup.profiles.get(spec) {
+            names.push(spec.to_string());
+            required.extend(Requirement::of(&profile.source));
+        }
+    }
+    requirements::check(required, &format!("set up {}", names.join(", ")), setup.interrupt)
+}
+
 /// Gets `spec`: finds it, or downloads or builds it, and checks that it works.
 ///
 /// # Errors
@@ -201,6 +221,7 @@ pub fn provide(spec: &SolverSpec, setup: &Setup<'_>) -> Result<Solver, Provision
     if spec.is_path() {
         return find_working(spec, setup.profiles, setup.cache, setup.interrupt);
     }
+    check_requirements(std::slice::from_ref(spec), setup)?;
     let (profile, version) = setup.profiles.get(spec)?;
     let current = match &profile.source {
         // Cheap when nothing is left to do, and relinks when the extra objects have changed.

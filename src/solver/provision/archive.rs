@@ -7,7 +7,7 @@ use std::path::Path;
 
 use sha2::{Digest, Sha256};
 
-use super::{ProvisionError, Setup, record, tool};
+use super::{ProvisionError, Setup, record, unpack};
 
 /// The two kinds of package.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,27 +83,22 @@ fn hexadecimal(bytes: &[u8]) -> String {
     })
 }
 
-/// Unpacks a tar archive that holds nothing outside of the folder, neither by a name nor through a link. Python has had that since
-/// 3.12, and since some security release of 3.9 to 3.11.
-const UNTAR: &str = "\
-import sys, tarfile
-if not hasattr(tarfile, 'data_filter'):
-    sys.exit('this Python cannot unpack archives of others safely: please install Python 3.12 or newer')
-with tarfile.open(sys.argv[1]) as archive:
-    archive.extractall(sys.argv[2], filter='data')
-";
-
 /// Unpacks a wheel or a source distribution into `folder`, and writes nowhere else.
 pub(super) fn unpack(setup: &Setup<'_>, file: &Path, folder: &Path, kind: Kind) -> Result<(), ProvisionError> {
-    let purpose = format!("unpack {}", file.file_name().unwrap_or_default().display());
-    let python = tool::python(&purpose)?;
-    let command = match kind {
-        // It takes what leads out of the folder from names, and makes no links.
-        Kind::Wheel => python.args(["-m", "zipfile", "-e"]),
-        Kind::Source => python.args(["-c", UNTAR]),
-    };
-    let command = command.arg(file).arg(folder.as_os_str());
-    tool::succeed(command, &purpose, setup.interrupt).map(drop)
+    let unpacked = fs::File::open(file).and_then(|archive| match kind {
+        Kind::Wheel => unpack::zip(archive, folder, setup.interrupt),
+        Kind::Source => unpack::tar_gz(archive, folder, setup.interrupt),
+    });
+    match unpacked {
+        Ok(()) => Ok(()),
+        Err(_) if setup.interrupt.is_set() => Err(ProvisionError::Interrupted),
+        Err(error) if error.kind() == io::ErrorKind::StorageFull => Err(ProvisionError::files(folder, error)),
+        Err(error) => Err(ProvisionError::ToolFailed {
+            purpose: format!("unpack {}", file.file_name().unwrap_or_default().display()),
+            exit: "the archive is refused".to_owned(),
+            output: error.to_string(),
+        }),
+    }
 }
 
 /// Renames a finished temporary folder to `place`.

@@ -45,13 +45,31 @@ fn machine_wide(profile: &Profile) -> Option<record::Installed> {
 
 /// Downloads the packages, and unpacks them all into `folder`.
 pub(super) fn download_and_unpack(setup: &Setup<'_>, packages: &[String], folder: &Path) -> Result<(), ProvisionError> {
-    let purpose =
-        format!("download {} (if apt-get has no lists of packages yet, run: apt-get update)", packages.join(", "));
+    let purpose = format!("download {}", packages.join(", "));
     let apt = tool::find("apt-get", &purpose)?;
     let dpkg = tool::find("dpkg-deb", &purpose)?;
     let downloads = setup.cache.temporary()?;
-    let command = Command::new(apt).args(["--quiet", "download"]).args(packages).in_folder(downloads.path());
-    tool::succeed(command, &purpose, setup.interrupt)?;
+    let run = |options: &[String], words: &[String]| {
+        let command = Command::new(&apt).arg("--quiet").args(options).args(words).in_folder(downloads.path());
+        tool::succeed(command, &purpose, setup.interrupt)
+    };
+    let download = [&["download".to_owned()], packages].concat();
+    if let Err(error) = run(&[], &download) {
+        if !matches!(error, ProvisionError::ToolFailed { .. }) {
+            return Err(error);
+        }
+        // The machine's lists of packages are missing or old, and only root may update them.
+        let _lock = setup.cache.lock("apt", setup)?;
+        let lists = setup.cache.make("apt/lists")?;
+        let lists = std::path::absolute(&lists).map_err(|source| ProvisionError::files(&lists, source))?;
+        let private = [
+            format!("-oDir::State::Lists={}", lists.display()),
+            "-oDir::Cache::pkgcache=".to_owned(),
+            "-oDir::Cache::srcpkgcache=".to_owned(),
+        ];
+        run(&private, &["update".to_owned()])?;
+        run(&private, &download)?;
+    }
     for file in record::files(downloads.path()) {
         check_hash(setup, &file.file_name().unwrap_or_default().display().to_string(), None, &hash_file(&file)?)?;
         let command = Command::new(&dpkg).arg("-x").arg(&file).arg(folder.as_os_str());

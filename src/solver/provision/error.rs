@@ -32,7 +32,7 @@ pub enum ProvisionError {
     #[error(transparent)]
     Profile(#[from] ProfileError),
     /// A program that setup needs is missing.
-    #[error("{program} is needed to {purpose}; on Debian: apt-get install {packages}")]
+    #[error("{program} is needed to {purpose}; on Debian or Ubuntu, run as root: apt-get install {packages}")]
     MissingProgram {
         /// The program.
         program: String,

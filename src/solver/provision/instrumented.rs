@@ -22,7 +22,9 @@ use serde::{Deserialize, Serialize};
 
 use super::archive::{self, Kind, hash_text};
 use super::c_source::{CSource, RUNTIME};
+use super::compiler::Compiler;
 use super::record::{self, Installed};
+use super::requirements::{self, Requirement};
 use super::{Cache, ProvisionError, Setup, Step, pypi, tool};
 use crate::solver::process::{Command, Scratch};
 use crate::solver::profile::{CounterSource, Profile};
@@ -98,31 +100,35 @@ pub(super) fn provide(
     profile: &Profile,
 ) -> Result<(), ProvisionError> {
     let purpose = format!("build {package} {release} with coverage");
-    let compiler = tool::compiler(setup, &purpose)?;
-    for program in ["make", "ar", "python3"] {
-        tool::find(program, &purpose)?;
-    }
     let folder = place(setup.cache, package, release);
     let _lock = setup.cache.lock(&format!("{package}-{release}-build"), setup)?;
-    let mut build = match Build::load(&folder) {
-        Some(build) if build.state.recipe == RECIPE && build.state.compiler == compiler => build,
-        _ => Build::configure(setup, package, release, &folder, compiler)?,
+    let is_there = find(setup.cache, package, release, profile).is_some();
+    let shares = profile.instrumented.as_ref().is_none_or(|it| it.counters == CounterSource::SharedMemory);
+    let wanted = hash_text(&RUNTIME.whole_text());
+    let earlier = Build::load(&folder).filter(|build| build.state.recipe == RECIPE);
+    // With the compiler's own runtime there is nothing of ours in it that could be outdated.
+    if let Some(Build { state, .. }) =
+        earlier.as_ref().filter(|build| is_there && (!shares || build.state.linked == wanted))
+    {
+        // A finished build outlives its compiler, unless the user asks for another.
+        if Compiler::chosen(setup.interrupt)?.is_none_or(|chosen| chosen.banner == state.compiler) {
+            return Ok(());
+        }
+    }
+    requirements::check(Requirement::of(&profile.source).iter().copied(), &purpose, setup.interrupt)?;
+    let compiler = requirements::compiler(&purpose, setup.interrupt)?;
+    let mut build = match earlier {
+        Some(build) if build.state.compiler == compiler.banner => build,
+        _ => Build::configure(setup, package, release, &folder, &compiler)?,
     };
     if !build.state.compiled {
-        build.compile(setup, &purpose)?;
+        build.compile(setup, &purpose, &compiler)?;
         build.state.compiled = true;
         build.save()?;
         build.clean()?;
     }
-    let is_there = find(setup.cache, package, release, profile).is_some();
-    let shares = profile.instrumented.as_ref().is_none_or(|it| it.counters == CounterSource::SharedMemory);
-    if !shares {
-        // With the compiler's own runtime there is nothing of ours in it that could be outdated.
-        return if is_there { Ok(()) } else { build.link(setup, &purpose, None, profile) };
-    }
-    let wanted = hash_text(&RUNTIME.whole_text());
-    if build.state.linked != wanted || !is_there {
-        build.link(setup, &purpose, Some(RUNTIME), profile)?;
+    build.link(setup, &compiler, shares.then_some(RUNTIME), profile)?;
+    if shares {
         build.state.linked = wanted;
         build.save()?;
     }
@@ -151,13 +157,16 @@ impl Build {
         package: &str,
         release: &str,
         folder: &Path,
-        compiler: String,
+        compiler: &Compiler,
     ) -> Result<Self, ProvisionError> {
         if folder.exists() {
             fs::remove_dir_all(folder).map_err(|source| ProvisionError::files(folder, source))?;
         }
         let download = pypi::download(setup, package, release, Kind::Source)?;
-        (setup.progress)(Step::Stage(&format!("unpacking and configuring {package} {release}")));
+        (setup.progress)(Step::Stage(&format!(
+            "unpacking and configuring {package} {release} for {}",
+            compiler.banner
+        )));
         let unpacked = setup.cache.temporary()?;
         archive::unpack(setup, &download.file, unpacked.path(), Kind::Source)?;
         // The archive holds one folder, named after the package.
@@ -179,7 +188,7 @@ impl Build {
         fs::rename(&inner, folder).map_err(|source| ProvisionError::files(folder, source))?;
         let state = State {
             recipe: RECIPE.to_owned(),
-            compiler,
+            compiler: compiler.banner.clone(),
             package_sha256: download.sha256.clone(),
             generator,
             compiled: false,
@@ -188,22 +197,22 @@ impl Build {
         let build = Build { folder: folder.to_owned(), state };
         let (core, work) = (folder.join("core"), build.work());
         match generator {
-            Generator::MkMake => makefile::configure(setup, &core, &work, &folder.join("compat"))?,
-            Generator::CMake => cmake::configure(setup, &core, &work)?,
+            Generator::MkMake => makefile::configure(setup, compiler, &core, &work, &folder.join("compat"))?,
+            Generator::CMake => cmake::configure(setup, compiler, &core, &work)?,
         }
         build.save()?;
         Ok(build)
     }
 
     /// Compiles all objects that are not there yet.
-    fn compile(&self, setup: &Setup<'_>, purpose: &str) -> Result<(), ProvisionError> {
+    fn compile(&self, setup: &Setup<'_>, purpose: &str, compiler: &Compiler) -> Result<(), ProvisionError> {
         self.drop_unsure();
         let make = tool::find("make", purpose)?;
         let flags = match self.state.generator {
             Generator::MkMake => makefile::flags(&self.work())?,
             Generator::CMake => cmake::flags(&self.work())?,
         };
-        header::precompile(setup, purpose, &self.work(), &flags)?;
+        header::precompile(setup, purpose, compiler, &self.work(), &flags)?;
         let inputs = self.link_inputs()?;
         let generator = self.state.generator;
         let targets = match generator {
@@ -264,22 +273,21 @@ impl Build {
     fn link(
         &self,
         setup: &Setup<'_>,
-        purpose: &str,
+        compiler: &Compiler,
         runtime: Option<CSource<'_>>,
         profile: &Profile,
     ) -> Result<(), ProvisionError> {
         (setup.progress)(Step::Stage("linking"));
-        let compiler = tool::find("g++", purpose)?;
         let scratch = Scratch::new()?;
         let mut extra = None;
         if let Some(source) = runtime {
             let target = scratch.path().join(source.name).with_extension("o");
-            source.compile(&compiler, &["-fno-pie", "-c"], &target, setup.interrupt)?;
+            source.compile(&compiler.path, &["-fno-pie", "-c"], &target, setup.interrupt)?;
             extra = Some(target);
         }
         let executable = self.folder.join(&profile.executable);
         let new = executable.with_added_extension("new");
-        let command = Command::new(&compiler)
+        let command = Command::new(&compiler.path)
             .args(["-no-pie", "-o"])
             .arg(&new)
             .args(self.link_inputs()?)

@@ -6,7 +6,9 @@ use std::path::{Path, PathBuf};
 
 use super::archive::{self, hash_text};
 use super::c_source::RUNTIME;
+use super::compiler::Compiler;
 use super::record::{self, Installed};
+use super::requirements::{self, Requirement};
 use super::{Cache, ProvisionError, Setup, Step, crates, debian, tool};
 use crate::solver::process::Command;
 use crate::solver::profile::{Profile, Recipe};
@@ -61,18 +63,20 @@ pub(super) fn find(cache: &Cache, recipe: Recipe, profile: &Profile) -> Option<I
 pub(super) fn provide(setup: &Setup<'_>, recipe: Recipe, profile: &Profile) -> Result<(), ProvisionError> {
     let purpose = format!("build {}", profile.name);
     let (ingredients, folder) = (ingredients(recipe), place(setup.cache, recipe));
-    let make = tool::find("make", &purpose)?;
-    let compiler = tool::compiler(setup, &purpose)?;
-    let made_of = hash_text(&format!("{ingredients:?}\n{RULES}\n{}\n{compiler}", RUNTIME.whole_text()));
     let _lock = setup.cache.lock(&format!("{}-build", ingredients.crates[0].0), setup)?;
+    let compiler = requirements::compiler(&purpose, setup.interrupt)?;
+    let made_of = hash_text(&format!("{ingredients:?}\n{RULES}\n{}\n{}", RUNTIME.whole_text(), compiler.banner));
     if !fs::read_to_string(folder.join(MADE_OF)).is_ok_and(|text| text == made_of) {
-        ingredients.lay_out(setup, &purpose, &folder)?;
+        requirements::check(Requirement::of(&profile.source).iter().copied(), &purpose, setup.interrupt)?;
+        ingredients.lay_out(setup, &compiler, &folder)?;
         record::write_whole(&folder.join(MADE_OF), &made_of)?;
     }
     if find(setup.cache, recipe, profile).is_some() {
         return Ok(());
     }
-    let command = || Command::new(&make).arg(format!("VERSION={}", recipe.version())).in_folder(&folder);
+    let make = tool::find("make", &purpose)?;
+    let variables = [format!("VERSION={}", recipe.version()), format!("CXX={}", compiler.path.display())];
+    let command = || Command::new(&make).args(&variables).in_folder(&folder);
     let plan = tool::succeed(command().arg("--dry-run"), &purpose, setup.interrupt)?;
     let planned = plan.stdout_text().matches(COMPILING).count();
     tool::compile(setup, command(), &purpose, planned, |line| line.strip_prefix(COMPILING))?;
@@ -81,7 +85,7 @@ pub(super) fn provide(setup: &Setup<'_>, recipe: Recipe, profile: &Profile) -> R
 
 impl Ingredients {
     /// Replaces what is in `folder` by all that the makefile expects there.
-    fn lay_out(&self, setup: &Setup<'_>, purpose: &str, folder: &Path) -> Result<(), ProvisionError> {
+    fn lay_out(&self, setup: &Setup<'_>, compiler: &Compiler, folder: &Path) -> Result<(), ProvisionError> {
         let new = setup.cache.temporary()?;
         for (name, version) in self.crates {
             crates::unpack(setup, name, version, new.path())?;
@@ -90,7 +94,7 @@ impl Ingredients {
         let packages: Vec<String> = self.debian.iter().map(ToString::to_string).collect();
         debian::download_and_unpack(setup, &packages, &new.path().join("debian"))?;
         let runtime = new.path().join("runtime.o");
-        RUNTIME.compile(&tool::find("gcc", purpose)?, &["-fno-pie", "-c"], &runtime, setup.interrupt)?;
+        RUNTIME.compile(&compiler.path, &["-fno-pie", "-c"], &runtime, setup.interrupt)?;
         record::write_whole(&new.path().join("rules.mk"), RULES)?;
         record::write_whole(&new.path().join("Makefile"), self.makefile)?;
         if folder.exists() {

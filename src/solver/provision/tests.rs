@@ -7,7 +7,7 @@ fn setup<'a>(profiles: &'a Profiles, cache: &'a Cache, interrupt: &'a Interrupt)
 }
 
 /// An executable in `folder` that is this shell script.
-fn executable(folder: &Path, name: &str, script: &str) -> PathBuf {
+pub(super) fn executable(folder: &Path, name: &str, script: &str) -> PathBuf {
     use std::os::unix::fs::PermissionsExt;
     let program = folder.join(name);
     fs::write(&program, format!("#!/bin/sh\n{script}\n")).expect("write");
@@ -145,7 +145,10 @@ fn a_locked_item_waits_until_the_user_interrupts() {
 #[test]
 fn a_missing_tool_is_named_with_its_packages() {
     let error = tool::find("no-such-compiler", "build Z3").expect_err("missing").to_string();
-    assert_eq!(error, "no-such-compiler is needed to build Z3; on Debian: apt-get install no-such-compiler");
+    assert_eq!(
+        error,
+        "no-such-compiler is needed to build Z3; on Debian or Ubuntu, run as root: apt-get install no-such-compiler"
+    );
     let failed = tool::succeed(
         super::super::process::Command::new("/bin/sh").args(["-c", "echo why >&2; exit 3"]),
         "try",
@@ -180,8 +183,8 @@ fn archives_write_nothing_outside_of_their_folder() {
     };
     let zip = "archive = zipfile.ZipFile(sys.argv[1], 'w')\nadd = archive.writestr";
     let tar = "archive = tarfile.open(sys.argv[1], 'w:gz')\ndef add(name, text):\n  info = tarfile.TarInfo(name)\n  \
-               info.size = len(text)\n  archive.addfile(info, io.BytesIO(text.encode()))\ndef link(name, target):\n  \
-               info = tarfile.TarInfo(name)\n  info.type = tarfile.SYMTYPE\n  info.linkname = target\n  archive.addfile(info)";
+               info.size = len(text)\n  archive.addfile(info, io.BytesIO(text.encode()))\ndef link(name, target, kind=tarfile.SYMTYPE):\n  \
+               info = tarfile.TarInfo(name)\n  info.type = kind\n  info.linkname = target\n  archive.addfile(info)";
     let absolute = scratch.path().join("absolute");
     let wheel = archive(
         scratch.path(),
@@ -200,6 +203,10 @@ fn archives_write_nothing_outside_of_their_folder() {
         ("parent.tar.gz", "add('good', 'x')\nadd('../escaped', 'x')".to_owned()),
         ("link.tar.gz", format!("link('way', '{}')\nadd('way/escaped', 'x')", scratch.path().display())),
         ("up.tar.gz", "link('way', '..')\nadd('way/escaped', 'x')".to_owned()),
+        ("chain.tar.gz", "add('a/file', 'x')\nlink('a/top', '..')\nlink('way', 'a/top/..')".to_owned()),
+        ("hard.tar.gz", "link('hard', '../wheel.whl', tarfile.LNKTYPE)".to_owned()),
+        ("moved.tar.gz", "link('b/top', '..')\nlink('way', 'b/top', tarfile.LNKTYPE)".to_owned()),
+        ("device.tar.gz", "link('null', '', tarfile.CHRTYPE)".to_owned()),
     ] {
         let file = archive(scratch.path(), name, tar, &members);
         let before = files(scratch.path());
@@ -207,9 +214,10 @@ fn archives_write_nothing_outside_of_their_folder() {
         assert!(matches!(refused, Err(ProvisionError::ToolFailed { .. })), "{name}: {refused:?}");
         assert_eq!(outside(files(scratch.path())), outside(before), "{name}");
     }
-    let good = archive(scratch.path(), "good.tar.gz", tar, "add('package/file', 'x')");
+    let good =
+        archive(scratch.path(), "good.tar.gz", tar, "add('package/file', 'x')\nlink('package/c/link', '../file')");
     archive::unpack(&setup, &good, &home, archive::Kind::Source).expect("it is sound");
-    assert!(home.join("package/file").is_file());
+    assert!(home.join("package/file").is_file() && home.join("package/c/link").is_file());
 }
 
 #[test]

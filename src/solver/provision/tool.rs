@@ -11,27 +11,21 @@ const PATIENCE_SECONDS: f64 = 4.0 * 3600.0;
 /// Bytes of a failed tool's output that an error quotes, from its end.
 const QUOTED_BYTES: usize = 1500;
 
-/// The Debian packages that bring each program.
-const PACKAGES: &[(&str, &str)] = &[
-    ("python3", "python3 python3-pip"),
-    ("g++", "g++"),
-    ("gcc", "gcc"),
-    ("make", "make"),
-    ("ar", "binutils"),
-    ("apt-get", "apt"),
-    ("dpkg-deb", "dpkg"),
-];
+/// The Debian packages that bring a program, where they have another name.
+const PACKAGES: &[(&str, &str)] =
+    &[("python3", "python3 python3-pip"), ("ar", "binutils"), ("apt-get", "apt"), ("dpkg-deb", "dpkg")];
+
+/// The Debian packages that bring `program`.
+pub(super) fn packages(program: &str) -> &str {
+    PACKAGES.iter().find(|(name, _)| *name == program).map_or(program, |(_, packages)| packages)
+}
 
 /// The path of `program`, which is needed to `purpose`.
 pub(super) fn find(program: &str, purpose: &str) -> Result<PathBuf, ProvisionError> {
     find_program(program).map_err(|_| ProvisionError::MissingProgram {
         program: program.to_owned(),
         purpose: purpose.to_owned(),
-        packages: PACKAGES
-            .iter()
-            .find(|(name, _)| *name == program)
-            .map_or(program, |(_, packages)| packages)
-            .to_owned(),
+        packages: packages(program).to_owned(),
     })
 }
 
@@ -56,21 +50,16 @@ pub(super) fn succeed(command: Command, purpose: &str, interrupt: &Interrupt) ->
     };
     let printed = format!("{}\n{}", run.stdout_text().trim(), run.stderr_text().trim());
     let output = printed[printed.ceil_char_boundary(printed.len().saturating_sub(QUOTED_BYTES))..].trim().to_owned();
-    let no_pip = output.contains("No module named pip");
-    if no_pip {
-        return Err(ProvisionError::MissingProgram {
-            program: "pip for python3".to_owned(),
-            purpose: purpose.to_owned(),
-            packages: "python3-pip".to_owned(),
-        });
-    }
     Err(ProvisionError::ToolFailed { purpose: purpose.to_owned(), exit, output })
 }
 
-/// The compiler's first line about itself.
-pub(super) fn compiler(setup: &Setup<'_>, purpose: &str) -> Result<String, ProvisionError> {
-    let run = succeed(Command::new(find("g++", purpose)?).arg("--version"), purpose, setup.interrupt)?;
-    Ok(run.stdout_text().lines().next().unwrap_or_default().to_owned())
+/// What `command` prints; none if it fails or cannot be started.
+pub(super) fn printed(command: Command, interrupt: &Interrupt) -> Result<Option<String>, ProvisionError> {
+    match succeed(command, "", interrupt) {
+        Ok(run) => Ok(Some(run.stdout_text())),
+        Err(ProvisionError::Interrupted) => Err(ProvisionError::Interrupted),
+        Err(_) => Ok(None),
+    }
 }
 
 /// Runs `make` on all jobs, and reports each of the `planned` objects: `compiled` finds its name in a line that is printed.

@@ -4,6 +4,7 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
+use super::super::compiler::Compiler;
 use super::super::pypi;
 use super::super::{ProvisionError, Setup, record, tool};
 use super::{has_extension, header};
@@ -47,7 +48,12 @@ template <class... Arguments> string format(string_view pattern, const Arguments
 
 /// Configures the source in `core` to be built in `work`, without position-independent code and with the standard headers
 /// included first in every source.
-pub(super) fn configure(setup: &Setup<'_>, core: &Path, work: &Path) -> Result<(), ProvisionError> {
+pub(super) fn configure(
+    setup: &Setup<'_>,
+    compiler: &Compiler,
+    core: &Path,
+    work: &Path,
+) -> Result<(), ProvisionError> {
     let purpose = "configure Z3";
     fs::create_dir_all(work).map_err(|source| ProvisionError::files(work, source))?;
     header::write(work)?;
@@ -59,8 +65,8 @@ pub(super) fn configure(setup: &Setup<'_>, core: &Path, work: &Path) -> Result<(
     fs::create_dir_all(&compat)
         .and_then(|()| fs::write(compat.join("format"), FORMAT))
         .map_err(|source| ProvisionError::files(&compat, source))?;
-    let flags =
-        format!("--coverage -g0 -fno-pie -isystem {} -include {}", compat.display(), header::path(work).display());
+    let (lenient, header) = (compiler.lenient_flags(), header::path(work));
+    let flags = format!("--coverage -g0 -fno-pie{lenient} -isystem {} -include {}", compat.display(), header.display());
     let define = |name: &str, value: &dyn std::fmt::Display| format!("-D{name}={value}");
     let mut command = Command::new(cmake)
         .arg("-S")
@@ -69,7 +75,7 @@ pub(super) fn configure(setup: &Setup<'_>, core: &Path, work: &Path) -> Result<(
         .arg(work)
         .args(["-G", "Unix Makefiles"])
         .arg(define("CMAKE_MAKE_PROGRAM", &tool::find("make", purpose)?.display()))
-        .arg(define("CMAKE_CXX_COMPILER", &tool::find("g++", purpose)?.display()))
+        .arg(define("CMAKE_CXX_COMPILER", &compiler.path.display()))
         .arg(define("CMAKE_CXX_FLAGS", &flags))
         .args([
             "-DCMAKE_BUILD_TYPE=Release",

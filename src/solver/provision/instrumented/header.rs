@@ -3,13 +3,16 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use super::super::compiler::Compiler;
 use super::super::{ProvisionError, Setup, tool};
 use crate::solver::process::Command;
 
-/// The standard headers that most of Z3's sources include.
+/// The standard headers that most of Z3's sources include, and `<cstdint>`, which older ones forget and GCC 13 no longer
+/// includes by the way.
 const STANDARD_HEADERS: &str = "#include <algorithm>
 #include <atomic>
 #include <climits>
+#include <cstdint>
 #include <cstring>
 #include <fstream>
 #include <functional>
@@ -44,7 +47,13 @@ pub(super) fn write(work: &Path) -> Result<(), ProvisionError> {
 ///
 /// # Errors
 /// When there is no compiler, or it refuses.
-pub(super) fn precompile(setup: &Setup<'_>, purpose: &str, work: &Path, flags: &str) -> Result<(), ProvisionError> {
+pub(super) fn precompile(
+    setup: &Setup<'_>,
+    purpose: &str,
+    compiler: &Compiler,
+    work: &Path,
+    flags: &str,
+) -> Result<(), ProvisionError> {
     let header = path(work);
     let target = header.with_extension("h.gch");
     if target.exists() {
@@ -54,7 +63,7 @@ pub(super) fn precompile(setup: &Setup<'_>, purpose: &str, work: &Path, flags: &
     let own = header.display().to_string();
     let flags = flags.split_whitespace().filter(|flag| !["-c", "-include", &own].contains(flag)).map(str::to_owned);
     let new = work.join("standard.new");
-    let command = Command::new(tool::find("g++", purpose)?)
+    let command = Command::new(&compiler.path)
         .args(flags)
         .args(["-x", "c++-header"])
         .arg(&header)

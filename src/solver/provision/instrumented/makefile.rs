@@ -4,6 +4,7 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
+use super::super::compiler::Compiler;
 use super::super::{ProvisionError, Setup, tool};
 use super::header;
 use crate::solver::process::Command;
@@ -23,7 +24,13 @@ def get_python_version(): return '.'.join(platform.python_version_tuple()[:2])
 ///
 /// # Errors
 /// When there is no Python, or Z3's script fails.
-pub(super) fn configure(setup: &Setup<'_>, core: &Path, work: &Path, compat: &Path) -> Result<(), ProvisionError> {
+pub(super) fn configure(
+    setup: &Setup<'_>,
+    compiler: &Compiler,
+    core: &Path,
+    work: &Path,
+    compat: &Path,
+) -> Result<(), ProvisionError> {
     let distutils = compat.join("distutils");
     let write =
         |path: PathBuf, text: &str| fs::write(&path, text).map_err(|source| ProvisionError::files(&path, source));
@@ -34,7 +41,10 @@ pub(super) fn configure(setup: &Setup<'_>, core: &Path, work: &Path, compat: &Pa
         .arg("scripts/mk_make.py")
         .in_folder(core)
         .env("PYTHONPATH", compat)
-        .env("CXXFLAGS", "--coverage -g0")
+        .env("CXX", &compiler.path)
+        // The script wants a C compiler, and compiles nothing of `z3` with it.
+        .env("CC", &compiler.path)
+        .env("CXXFLAGS", format!("--coverage -g0{}", compiler.lenient_flags()))
         .env("LDFLAGS", "--coverage");
     tool::succeed(command, "configure Z3", setup.interrupt)?;
     header::write(work)?;
