@@ -14,13 +14,14 @@ use std::time::SystemTime;
 use anyhow::Context;
 
 use crate::exit::Status;
-use crate::experiment::{ExperimentFolder, names};
+use crate::experiment::{ExperimentFolder, Spec, names};
+use crate::job::experiment::built_in;
 use crate::solver::process::Interrupt;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
 Examples:
-  mulstringfuzz experiment run experiments/table1.toml --scale smoke
+  mulstringfuzz experiment run table1 --scale smoke   # a built-in experiment; a file may stand there too
   mulstringfuzz experiment status
   mulstringfuzz experiment tables --format latex";
 
@@ -58,8 +59,8 @@ const HOME: &str = "runs";
 /// Which experiment is meant.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Which {
-    /// The experiment's specification, or its folder [default: the experiment in runs/ that was begun last]
-    #[arg(value_name = "SPEC")]
+    /// A built-in experiment, the file of a specification, or an experiment's folder.
+    #[arg(value_name = "SPEC", help = spec_help())]
     pub spec: Option<PathBuf>,
     /// Its scale, one of those in the specification
     #[arg(long, value_name = "SCALE", default_value = "workstation")]
@@ -69,12 +70,38 @@ pub struct Which {
     pub out: Option<PathBuf>,
 }
 
+fn spec_help() -> String {
+    format!(
+        "The file of a specification, an experiment's folder, or a built-in experiment: {} [default: the experiment in runs/ \
+         that was begun last]",
+        built_in::names().join(", ")
+    )
+}
+
+/// Whether `spec` means a folder. One that only has the name of a built-in experiment, such as a user's `storm/`, does not.
+fn is_folder(spec: &Path) -> bool {
+    spec.is_dir() && (built_in::named(spec).is_none() || spec.join(names::PLAN).is_file())
+}
+
+/// The specification that `spec` means: the user's file, else a built-in one.
+fn specification(spec: &Path) -> anyhow::Result<Spec> {
+    let file = match built_in::named(spec) {
+        Some(name) if !spec.is_file() => built_in::file(name)?,
+        None if !spec.exists() => {
+            let (spec, names) = (spec.display(), built_in::names().join(", "));
+            anyhow::bail!("cannot read {spec}: there is no such file, and no such built-in experiment ({names})")
+        }
+        _ => spec.to_owned(),
+    };
+    Ok(Spec::read(&file)?)
+}
+
 impl Which {
     /// The folder of an experiment that was begun.
     fn folder(&self) -> anyhow::Result<ExperimentFolder> {
         let root = match (&self.out, &self.spec) {
             (Some(out), _) => out.clone(),
-            (None, Some(spec)) if spec.is_dir() => spec.clone(),
+            (None, Some(spec)) if is_folder(spec) => spec.clone(),
             (None, Some(spec)) => default_folder(spec, &self.scale),
             (None, None) => latest()?,
         };

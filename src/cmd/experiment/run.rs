@@ -6,10 +6,10 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use super::slurm::SlurmArgs;
-use super::{Which, default_folder};
+use super::{Which, default_folder, is_folder, specification};
 use crate::config::parse_duration;
 use crate::exit::Status;
-use crate::experiment::{Adjustments, ExperimentFolder, Spec};
+use crate::experiment::{Adjustments, ExperimentFolder};
 use crate::job::experiment::run::{self as job, RunRequest};
 use crate::number::positive;
 use crate::solver::process::Interrupt;
@@ -77,9 +77,9 @@ impl RunArgs {
     fn folder(&self) -> anyhow::Result<ExperimentFolder> {
         let Which { spec, scale, out } = &self.which;
         let (root, plan) = match spec {
-            Some(spec) if !spec.is_dir() => {
+            Some(spec) if !is_folder(spec) => {
                 let root = out.clone().unwrap_or_else(|| default_folder(spec, scale));
-                (root, Spec::read(spec)?.plan(scale)?)
+                (root, specification(spec)?.plan(scale)?)
             }
             // A folder holds its plan: go on with that.
             _ => {
