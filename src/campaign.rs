@@ -1,9 +1,10 @@
 //! The campaign: ask → evaluate → tell → record, until there is a reason to stop (Algorithm 1 of the paper).
 //!
 //! A run is a function of its configuration and of what its evaluations show. Both are recorded, so a run that was
-//! killed is resumed, and one that ended is replayed, by the same loop over recorded evaluations: an individual whose
-//! evaluation is in the log is not evaluated again. How many jobs evaluate at once changes nothing.
+//! killed is resumed, and one that ended is replayed, by the same loop over recorded scripts and evaluations: what is in
+//! the record is neither bred nor evaluated again. How many jobs evaluate at once changes nothing.
 
+mod ask;
 mod batch;
 mod breeding;
 mod cell;
@@ -11,6 +12,7 @@ mod clock;
 mod confirmation;
 mod error;
 mod learning;
+mod migration;
 mod monitor;
 mod mutators;
 mod population;
@@ -23,23 +25,22 @@ mod similarity;
 mod statistics;
 mod suspects;
 
-use std::sync::Arc;
 use std::time::Duration;
 
 pub use clock::own_cpu_seconds;
 pub use confirmation::{Confirm, Confirmable, grace};
 pub use error::CampaignError;
 pub use learning::{Learn, Learned};
+pub(crate) use migration::migrate;
 pub use monitor::{Doing, Monitor, Progress, Quiet};
 pub use result::Report;
 pub use statistics::hypervolume_of;
 
 use crate::config::Config;
-use crate::evaluate::individual::Individual;
 use crate::evaluate::{Evaluate, EvaluateError};
 use crate::generator::{Generator, Grammar};
 use crate::record::format::LineTable;
-use crate::record::{Checkpoint, ObservationLog, Recorder, TOLD};
+use crate::record::{Checkpoint, ObservationLog, Recorder, ScriptLog, TOLD};
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::script::Script;
@@ -171,6 +172,8 @@ pub struct Campaign<'a> {
     /// What earlier processes of the run took after their search: it counts to the budget.
     afterwards: Duration,
     state: State,
+    /// The scripts of the run that is replayed, if it recorded them.
+    replayed: Option<ScriptLog>,
 }
 
 impl<'a> Campaign<'a> {
@@ -179,7 +182,7 @@ impl<'a> Campaign<'a> {
         let clock = Clock::after(recorder.spent());
         let afterwards = Duration::try_from_secs_f64(recorder.afterwards().1).unwrap_or_default();
         let state = State::knowing(&setup);
-        Campaign { setup, recorder, clock, afterwards, state }
+        Campaign { setup, recorder, clock, afterwards, state, replayed: None }
     }
 
     /// An earlier run, from its checkpoint if there is one that fits the record, else from the beginning on recorded
@@ -213,6 +216,9 @@ impl<'a> Campaign<'a> {
     /// # Errors
     /// [`CampaignError`], which is never a solver's failure; what was recorded before stays.
     pub fn run(mut self) -> Result<Report, CampaignError> {
+        if let Source::Replay(log) = self.setup.source {
+            self.replayed = ScriptLog::read(&log.root())?;
+        }
         let reason = loop {
             if let Some(reason) = self.reason_to_stop() {
                 break reason;
@@ -294,28 +300,5 @@ impl<'a> Campaign<'a> {
     /// Whether the evaluations so far have cost the budget of solver time.
     fn has_spent(&self, budget: Option<Duration>) -> bool {
         budget.is_some_and(|budget| self.state.totals.charged_seconds >= budget.as_secs_f64())
-    }
-
-    /// Breeds the next generation, no larger than a recorded one was or the limit of evaluations allows.
-    fn ask(&mut self) -> Result<Vec<Arc<Individual>>, CampaignError> {
-        let generation = self.state.next_generation();
-        let mut individuals = breeding::generation(&self.setup, &self.state);
-        self.compare_with_record(generation, &individuals)?;
-        let log = match self.setup.source {
-            Source::Replay(log) => log,
-            Source::Solvers { .. } => self.recorder.log(),
-        };
-        let left = match self.setup.source {
-            // The record knows where the run stopped, whatever it was told when it was resumed.
-            Source::Replay(_) => None,
-            Source::Solvers { .. } => {
-                let limit = self.setup.config.stop.evaluations;
-                limit.map(|limit| limit.saturating_sub(self.state.totals.evaluations))
-            }
-        };
-        let size = log.offspring(generation).map(u64::from).or(left);
-        individuals.truncate(size.map_or(usize::MAX, |size| size as usize));
-        self.state.note_bred(&individuals);
-        Ok(individuals)
     }
 }

@@ -10,6 +10,7 @@ use libfuzzer_sys::fuzz_target;
 use mulstringfuzz::coverage::{Archive, Covered, LineCounts, LineSlot};
 use mulstringfuzz::record::format::{CheckpointRecord, Summary};
 use mulstringfuzz::record::{ObservationLog, names, read_lines, read_members, read_summary};
+use mulstringfuzz::status::Standing;
 use mulstringfuzz_fuzz::{byte_parts, file, folder};
 use sha2::{Digest, Sha256};
 
@@ -79,4 +80,6 @@ fuzz_target!(|bytes: &[u8]| {
         assert_eq!(serde_json::from_slice::<Summary>(&json).expect("own JSON"), summary);
     }
     lines(root, head);
+    file("format", head);
+    drop(Standing::read(root));
 });

@@ -18,7 +18,6 @@ use crate::record::{RecordError, Recorded};
 use crate::search::CoverageObjective;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::printer::{self, PrintOptions};
-use crate::solver::answer::Answer;
 use crate::solver::process::Interrupt;
 
 /// The evaluations of a generation.
@@ -160,15 +159,7 @@ impl Campaign<'_> {
             self.save_candidate(&Confirmable::of(&evaluated, text))?;
             self.state.totals.candidates += 1;
         }
-        let totals = &mut self.state.totals;
-        totals.evaluations += 1;
-        totals.invalid += u64::from(!evaluated.valid);
-        match evaluated.observation.target.answer {
-            Answer::Timeout => totals.timeouts += 1,
-            Answer::Killed => totals.killed += 1,
-            Answer::Crash(_) => totals.crashed += 1,
-            _ => {}
-        }
+        self.state.totals.count(&evaluated);
         let known = Known { evaluated: Arc::new(evaluated), trace_lines };
         let progress = self.progress();
         self.setup.monitor.evaluated(&known.evaluated, &progress);

@@ -1,4 +1,4 @@
-//! Ask: the individuals of the next generation, as a function of the seed, the generation and the population.
+//! Breeds the individuals of the next generation, as a function of the seed, the generation and the population.
 
 use std::sync::Arc;
 

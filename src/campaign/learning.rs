@@ -177,7 +177,7 @@ impl Campaign<'_> {
         }
         let Source::Solvers { learn: Some(learn), .. } = self.setup.source else { return Ok(()) };
         // A generation that is recorded, if only a part of it, was bred without anything else.
-        let is_bred = self.recorder.log().goes_on_with(next) || self.recorder.log().has_from(self.state.next_id);
+        let is_bred = self.is_next_begun();
         while !is_bred && self.may_learn() {
             let Some(candidate) = self.unexplained()? else { break };
             if !self.learn_from(learn, candidate)? {
@@ -241,7 +241,7 @@ impl Campaign<'_> {
         self.recorder.lessons().iter().filter(|lesson| lesson.pattern.is_some()).count() as u64
     }
 
-    fn take_in(&mut self, lesson: &Lesson) -> Result<(), CampaignError> {
+    pub(super) fn take_in(&mut self, lesson: &Lesson) -> Result<(), CampaignError> {
         self.recorder.lesson(lesson)?;
         let knowledge = &mut self.state.knowledge;
         knowledge.learn(lesson, self.setup.dialect).map_err(|error| CampaignError::Checkpoint(error.to_string()))?;

@@ -14,6 +14,7 @@ use crate::evaluate::individual::{Evaluated, Individual, Observation};
 use crate::evaluate::{GLANCE, runtime};
 use crate::oracle::candidate::{Failing, candidate};
 use crate::search::{Measured, Objectives, Variant};
+use crate::solver::answer::Answer;
 
 /// An individual whose evaluation is known.
 #[derive(Clone, Debug)]
@@ -109,6 +110,20 @@ pub(super) struct Totals {
     pub(super) charged_seconds: f64,
 }
 
+impl Totals {
+    /// Counts an evaluation.
+    pub(super) fn count(&mut self, evaluated: &Evaluated) {
+        self.evaluations += 1;
+        self.invalid += u64::from(!evaluated.valid);
+        match evaluated.observation.target.answer {
+            Answer::Timeout => self.timeouts += 1,
+            Answer::Killed => self.killed += 1,
+            Answer::Crash(_) => self.crashed += 1,
+            _ => {}
+        }
+    }
+}
+
 /// Everything that the next generation depends on.
 #[derive(Debug)]
 pub(super) struct State {
@@ -164,6 +179,13 @@ impl State {
         self.generation.map_or(0, |generation| u64::from(generation - self.best_mean_t_score.1))
     }
 
+    /// Remembers the mean t-score of a generation if it is the best so far.
+    pub(super) fn note_mean_t_score(&mut self, mean: f64, generation: u32) {
+        if mean > self.best_mean_t_score.0 {
+            self.best_mean_t_score = (mean, generation);
+        }
+    }
+
     /// Remembers who was bred, so that nobody is bred twice.
     pub(super) fn note_bred(&mut self, individuals: &[Arc<Individual>]) {
         self.next_id += individuals.len() as u32;
@@ -176,7 +198,6 @@ mod tests {
     use super::*;
     use crate::evaluate::individual::{IndividualId, Origin, Timed};
     use crate::smtlib::script::Script;
-    use crate::solver::answer::Answer;
 
     const LIMIT: Duration = Duration::from_secs(5);
 

@@ -41,17 +41,14 @@ pub(super) fn retrace(setup: &Setup<'_>, store: &TraceStore, lost: &[&Known]) ->
 }
 
 impl Campaign<'_> {
-    /// Looks whether the generation that was bred is the one that is recorded, where one is. It is another one if an
-    /// evaluation was lost, made again, and showed something else. What is recorded by numbers is of others then.
+    /// Looks whether the generation that was bred is the one that is recorded, where one is. It can be another one
+    /// where its scripts are not recorded. What is recorded by numbers is of others then.
     pub(super) fn compare_with_record(
         &mut self,
         generation: u32,
         individuals: &[Arc<Individual>],
     ) -> Result<(), CampaignError> {
-        let log = match self.setup.source {
-            Source::Replay(log) => log,
-            Source::Solvers { .. } => self.recorder.log(),
-        };
+        let log = self.log();
         let recorded = log.offspring(generation).map_or(0, |offspring| offspring as usize);
         let size = if recorded == 0 { individuals.len() } else { recorded };
         let other = individuals
@@ -64,8 +61,8 @@ impl Campaign<'_> {
             return Err(RecordError::NotRecorded { path: log.path(), id: other.id.0, generation }.into());
         }
         let note = format!(
-            "an evaluation that was lost and made again shows something else: from generation {generation} on, the run is \
-             another one"
+            "the scripts of generation {generation} are not recorded and come out differently now, so the run takes another \
+             course from there"
         );
         tracing::warn!(target: TOLD, "{note}");
         self.setup.monitor.note(&note);

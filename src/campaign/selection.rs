@@ -18,11 +18,19 @@ use crate::search::nsga2::{Ranked, crowding_distance, fast_non_dominated_sort, s
 use crate::search::{CoverageObjective, Crowding, Objectives, Strategy, single_objective};
 
 /// One of parents and offspring together (Algorithm 1, line 9).
-struct Contender {
-    known: Known,
-    coverage_score: f64,
+pub(super) struct Contender {
+    pub(super) known: Known,
+    pub(super) coverage_score: f64,
     fruitless: u32,
     breeds: bool,
+}
+
+impl Contender {
+    /// As one who survives.
+    pub(super) fn member(self, ranked: &Ranked) -> Member {
+        let Contender { known, coverage_score, fruitless, breeds } = self;
+        Member { known, coverage_score, rank: ranked.rank, crowding: ranked.crowding, fruitless, breeds }
+    }
 }
 
 /// The slot whose generator decides among equally slow ones: no individual's, and not that of the choice of parents.
@@ -43,10 +51,7 @@ impl Campaign<'_> {
     pub(super) fn tell(&mut self, batch: Batch) -> Result<(), CampaignError> {
         let generation = self.state.next_generation();
         let (offspring, mut rows): (Vec<Known>, Vec<EvaluationRow>) = batch.evaluated.into_values().unzip();
-        let solver_seconds = |known: &Known| known.evaluated.observation.solver_seconds;
-        // Summed in slot order, so that the sum does not depend on who was ready first.
-        self.state.totals.solver_seconds += offspring.iter().map(solver_seconds).sum::<f64>();
-        self.state.totals.charged_seconds += offspring.iter().map(|known| self.charge(known)).sum::<f64>();
+        self.pay_for(&offspring);
         self.save_suspects(offspring.iter())?;
         let parents = self.state.population.len();
         let mut contenders = self.score(offspring);
@@ -66,20 +71,11 @@ impl Campaign<'_> {
             .into_iter()
             .zip(&ranked)
             .filter(|(_, ranked)| ranked.survives)
-            .map(|(contender, ranked)| Member {
-                known: contender.known,
-                coverage_score: contender.coverage_score,
-                rank: ranked.rank,
-                crowding: ranked.crowding,
-                fruitless: contender.fruitless,
-                breeds: contender.breeds,
-            })
+            .map(|(contender, ranked)| contender.member(ranked))
             .collect();
         self.state.generation = Some(generation);
         let row = statistics::generation_row(&self.state, self.setup.config, &rows, fronts);
-        if row.mean_t_score > self.state.best_mean_t_score.0 {
-            self.state.best_mean_t_score = (row.mean_t_score, generation);
-        }
+        self.state.note_mean_t_score(row.mean_t_score, generation);
         self.record_generation(&rows, &row, batch.cut_short.is_some())?;
         tracing::info!(
             generation,
@@ -92,6 +88,13 @@ impl Campaign<'_> {
         );
         self.setup.monitor.generation(&row, &self.progress());
         Ok(())
+    }
+
+    /// Adds the solver time of a generation to the totals: in slot order, so that the sum does not depend on who was ready first.
+    pub(super) fn pay_for(&mut self, offspring: &[Known]) {
+        let solver_seconds = |known: &Known| known.evaluated.observation.solver_seconds;
+        self.state.totals.solver_seconds += offspring.iter().map(solver_seconds).sum::<f64>();
+        self.state.totals.charged_seconds += offspring.iter().map(|known| self.charge(known)).sum::<f64>();
     }
 
     /// CPU seconds that the search pays for an evaluation.
@@ -119,7 +122,7 @@ impl Campaign<'_> {
     }
 
     /// Parents and valid offspring with their coverage scores; raises the archive to the offspring's counts.
-    fn score(&mut self, offspring: Vec<Known>) -> Vec<Contender> {
+    pub(super) fn score(&mut self, offspring: Vec<Known>) -> Vec<Contender> {
         let config = self.setup.config;
         let mode = reward_mode(config);
         let rescore = config.rescore == Rescore::EachGeneration;
@@ -251,7 +254,7 @@ impl Campaign<'_> {
 }
 
 /// Ranks without crowding.
-fn ranked(objectives: &[Objectives], survivors: &[usize]) -> Vec<Ranked> {
+pub(super) fn ranked(objectives: &[Objectives], survivors: &[usize]) -> Vec<Ranked> {
     let mut ranked: Vec<Ranked> = fast_non_dominated_sort(objectives)
         .into_iter()
         .enumerate()

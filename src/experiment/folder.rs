@@ -8,7 +8,7 @@ use super::coverage_run::CoverageRun;
 use super::hunt_run::HuntRun;
 use super::plan::{Plan, Runs, Task};
 use super::state::TaskState;
-use crate::record::{RecordError, write_atomically};
+use crate::record::{RecordError, version, write_atomically};
 
 /// The names in an experiment's folder.
 pub mod names {
@@ -49,6 +49,7 @@ impl ExperimentFolder {
         }
         let folder = ExperimentFolder { root: root.to_owned(), plan };
         make(&root.join(names::RUNS))?;
+        folder.lock().and_then(|_held| version::stamp(root))?;
         // Paths and numbers of a plan are UTF-8 and finite, so that it can be written; an empty file is refused.
         let toml = toml::to_string_pretty(&folder.plan).unwrap_or_default();
         folder.write(Path::new(names::PLAN), toml.as_bytes())?;
@@ -60,6 +61,7 @@ impl ExperimentFolder {
     /// # Errors
     /// [`ExperimentError::NotAnExperiment`], [`ExperimentError::Read`], [`ExperimentError::Parse`].
     pub fn open(root: &Path) -> Result<Self, ExperimentError> {
+        version::check(root)?;
         let path = root.join(names::PLAN);
         let text = std::fs::read_to_string(&path).map_err(|source| match source.kind() {
             std::io::ErrorKind::NotFound => ExperimentError::NotAnExperiment { path: root.to_owned() },
@@ -90,6 +92,7 @@ impl ExperimentFolder {
     /// [`ExperimentError::Record`] if its run directory cannot be read.
     pub fn state(&self, task: &Task<'_>) -> Result<TaskState, ExperimentError> {
         let root = self.run(task);
+        version::check(&root)?;
         match &self.plan.runs {
             Runs::Campaigns(campaigns) => {
                 TaskState::of(&root, campaigns.measure_limit, campaigns.triage(task.arm).is_some())
@@ -111,13 +114,15 @@ impl ExperimentFolder {
         if let Some(parent) = path.parent() {
             make(parent)?;
         }
-        let lock = self.root.join(names::LOCK);
-        let locked = File::options().create(true).truncate(false).write(true).open(&lock);
-        let _held = locked
-            .and_then(|file| file.lock().map(|()| file))
-            .map_err(|source| RecordError::Write { path: lock, source })?;
+        let _held = self.lock()?;
         write_atomically(&path, content)?;
         Ok(path)
+    }
+
+    fn lock(&self) -> Result<File, RecordError> {
+        let path = self.root.join(names::LOCK);
+        let opened = File::options().create(true).truncate(false).write(true).open(&path);
+        opened.and_then(|file| file.lock().map(|()| file)).map_err(|source| RecordError::Write { path, source })
     }
 }
 
@@ -126,7 +131,7 @@ fn is_occupied(root: &Path) -> bool {
     let unfinished = format!("{}.new", names::PLAN);
     let own = [names::RUNS, names::LOCK, names::PLAN, &unfinished];
     let names = std::fs::read_dir(root).into_iter().flatten().flatten().map(|entry| entry.file_name());
-    names.into_iter().any(|name| own.iter().all(|own| name != **own))
+    names.into_iter().any(|name| own.iter().all(|own| name != **own) && !version::is_own(&name))
 }
 
 fn make(folder: &Path) -> Result<(), ExperimentError> {

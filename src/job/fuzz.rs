@@ -4,6 +4,7 @@ mod aftermath;
 mod afterwards;
 mod bench;
 mod campaign;
+mod old_replay;
 mod seeds;
 mod summary;
 mod suspects;

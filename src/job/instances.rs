@@ -8,6 +8,7 @@ use anyhow::Context;
 
 use super::input::is_standard_input;
 use crate::record::names::{PATTERN, REDUCED};
+use crate::record::{INSTANCE, version};
 
 /// A script's file, and what else is known of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,8 +45,6 @@ impl Instance {
     }
 }
 
-/// The file that holds a defect's script in its folder.
-const INSTANCE: &str = "instance.smt2";
 /// The file that holds an assignment that satisfies it.
 const ASSIGNMENT: &str = "assignment.smt2";
 /// The folders of a run, of a triage, or of a hunt, that hold defects; and, if those are wanted too, that of the candidates.
@@ -86,6 +85,7 @@ pub(crate) fn instances_in(path: &Path, candidates: bool) -> anyhow::Result<Vec<
     if is_standard_input(path) || !fs::metadata(path).with_context(unreadable)?.is_dir() {
         return Ok(vec![Instance::alone(path)]);
     }
+    version::check(path)?;
     let wanted = DEFECTS.into_iter().chain(candidates.then_some(CANDIDATES));
     let folders: Vec<PathBuf> = wanted.map(|name| path.join(name)).filter(|folder| folder.is_dir()).collect();
     let mut found = Vec::new();
@@ -142,6 +142,7 @@ pub(crate) fn scripts_at(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
     if !fs::metadata(path).with_context(unreadable)?.is_dir() {
         return Ok(vec![path.to_owned()]);
     }
+    version::check(path)?;
     let mut files = Vec::new();
     for entry in sorted(path)? {
         if entry.is_dir() {

@@ -4,45 +4,90 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, ensure};
 
-use super::input::read;
+use super::input::{read, read_script};
 use super::instances::scripts_at;
+use super::triage::{CLUSTERS, ISSUE, JSON};
+use crate::console::say;
+use crate::experiment::names::PLAN;
 use crate::known::{self, Pattern};
-use crate::record::names::PATTERN;
+use crate::record::names::{CONFIG, DEFECTS, PATTERN, REDUCED};
+use crate::record::{INSTANCE, read_json};
 
-/// The patterns at these paths, in their order.
-///
-/// # Errors
-/// A path that cannot be read, a file that holds no pattern, or a folder without one.
-pub(crate) fn patterns_at(paths: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
-    let mut patterns = Vec::new();
-    for path in paths {
-        patterns.extend(patterns_and_others_at(path, |_| false)?.0);
-    }
-    Ok(patterns)
+/// What is known at a path.
+#[derive(Default)]
+pub(super) struct KnownAt {
+    pub(super) patterns: Vec<Pattern>,
+    /// The reduced scripts of confirmed defects without a pattern.
+    pub(super) reduced: Vec<PathBuf>,
 }
 
-/// The patterns at a path and, if it is a folder, the other scripts in it that are `wanted`.
+/// The patterns at these paths, in their order. In a folder without any, as all of format 1 are, each confirmed defect's script
+/// is its pattern.
 ///
 /// # Errors
-/// A path that cannot be read, a file that holds no pattern, or a folder with neither a pattern nor a wanted script.
-pub(super) fn patterns_and_others_at(
-    path: &Path,
-    wanted: fn(&Path) -> bool,
-) -> anyhow::Result<(Vec<Pattern>, Vec<PathBuf>)> {
-    if !path.is_dir() {
-        return Ok((patterns_in(path)?, Vec::new()));
+/// As [`known_at`].
+pub(crate) fn patterns_at(paths: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
+    let mut all = Vec::new();
+    for path in paths {
+        let KnownAt { mut patterns, reduced } = known_at(path)?;
+        if patterns.is_empty() {
+            patterns = whole_scripts(&reduced)?;
+        }
+        all.extend(patterns);
     }
-    let (mut patterns, mut others) = (Vec::new(), Vec::new());
+    Ok(all)
+}
+
+/// What is known at a path: the patterns of a file, or the defects of the runs and triages in a folder.
+///
+/// # Errors
+/// A path that cannot be read, a file that holds no pattern, or a folder that has neither patterns nor results.
+pub(super) fn known_at(path: &Path) -> anyhow::Result<KnownAt> {
+    if !path.is_dir() {
+        return Ok(KnownAt { patterns: patterns_in(path)?, reduced: Vec::new() });
+    }
+    let (mut known, mut unreduced) = (KnownAt::default(), Vec::new());
     for file in scripts_at(path)? {
+        let has_beside = |name: &str| file.with_file_name(name).is_file();
         if file.ends_with(PATTERN) {
-            patterns.extend(patterns_in(&file)?);
-        } else if wanted(&file) {
-            others.push(file);
+            known.patterns.extend(patterns_in(&file)?);
+        } else if file.ends_with(REDUCED) && !has_beside(PATTERN) && is_confirmed(&file) {
+            known.reduced.push(file);
+        } else if file.ends_with(INSTANCE) && !has_beside(REDUCED) && is_confirmed(&file) {
+            unreduced.push(file);
         }
     }
-    let is_empty = patterns.is_empty() && others.is_empty();
-    ensure!(!is_empty, "{} has no {PATTERN} in it: no defect's pattern was learned there", path.display());
-    Ok((patterns, others))
+    if known.patterns.is_empty() && known.reduced.is_empty() {
+        known.patterns = whole_scripts(&unreduced)?;
+    }
+    if known.patterns.is_empty() && known.reduced.is_empty() {
+        let has_results = [CONFIG, JSON, PLAN].iter().any(|name| path.join(name).is_file());
+        ensure!(has_results, "{} has no {PATTERN} in it: no defect's pattern was learned there", path.display());
+        say!("warning: {} has no confirmed defect, so nothing is known from it", path.display());
+    }
+    Ok(known)
+}
+
+/// Whether a script lies in the folder of a confirmed defect, of a run or of a triage.
+fn is_confirmed(file: &Path) -> bool {
+    let is_in = |name: &str| file.ancestors().nth(2).is_some_and(|folder| folder.ends_with(name));
+    // Format 1 has no text of an issue.
+    let says_so = || {
+        let report = read_json::<serde_json::Value>(&file.with_file_name("report.json"));
+        report.ok().flatten().is_some_and(|report| !report["confirmed"].is_null())
+    };
+    is_in(DEFECTS) || file.with_file_name(ISSUE).is_file() || (is_in(CLUSTERS) && says_so())
+}
+
+fn whole_scripts(files: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
+    let mut patterns = Vec::new();
+    for (file, number) in files.iter().zip(1..) {
+        match known::of_whole(&read_script(file)?.0, &format!("defect-{number}")) {
+            Some(pattern) => patterns.push(pattern),
+            None => say!("warning: {} cannot serve as a pattern, so its defect may be found again", file.display()),
+        }
+    }
+    Ok(patterns)
 }
 
 fn patterns_in(file: &Path) -> anyhow::Result<Vec<Pattern>> {

@@ -8,12 +8,13 @@ use anyhow::Context;
 use crate::config::{Config, Settings};
 use crate::console::say;
 use crate::record::format::{Environment, SolverRecord};
-use crate::record::{RecordError, names, read_environment};
+use crate::record::{RecordError, names, read_environment, version};
 use crate::smtlib::signature;
 use crate::solver::installed::Solver;
 
 /// The configuration and the environment of an earlier run.
 pub(crate) fn recorded(root: &Path) -> anyhow::Result<(Config, Environment)> {
+    version::check(root)?;
     let config = root.join(names::CONFIG);
     if !config.is_file() {
         return Err(RecordError::NotARun { path: root.to_owned(), missing: names::CONFIG }.into());

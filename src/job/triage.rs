@@ -21,14 +21,14 @@ use crate::config::{Config, Settings};
 use crate::exit::NotWritten;
 use crate::job::recorded::recorded;
 use crate::oracle::prover::Prover;
-use crate::record::{RunDirectory, names};
+use crate::record::{RunDirectory, names, version};
 use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
 use crate::triage::overview::Triage;
 use bench::{Bench, End};
 use earlier::Earlier;
-pub(super) use progress::CLUSTERS;
 use progress::Progress;
+pub(super) use progress::{CLUSTERS, ISSUE, JSON};
 
 /// The list of the defects.
 pub(super) const LIST: &str = "triage.md";
@@ -84,6 +84,7 @@ pub enum Extent {
 /// # Errors
 /// That run's configuration is damaged.
 pub fn usual_settings(inputs: &[PathBuf]) -> anyhow::Result<Config> {
+    inputs.iter().try_for_each(|input| version::check(input))?;
     match inputs.iter().find(|input| input.join(names::CONFIG).is_file()) {
         Some(run) => Ok(recorded(run).context("name --target, --reference and --limit to do without the run's")?.0),
         None => Ok(Config::resolve(Settings::default())?),

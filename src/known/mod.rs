@@ -6,9 +6,11 @@ mod modulo;
 mod pattern;
 mod sample;
 mod text;
+mod whole;
 mod wider;
 
 pub use learn::{IsSlow, Lesson, SAMPLES, Trial, learn, try_out};
 pub use modulo::{Modulo, neutralised};
 pub use pattern::{Neutralised, Numbers, Pattern, Place};
 pub use text::{PatternError, read, section, write};
+pub(crate) use whole::of_whole;

@@ -27,7 +27,7 @@ impl Checkpoint {
     ///
     /// # Errors
     /// [`RecordError::Damaged`] if the checksum is another, [`RecordError::Read`].
-    pub(super) fn read(path: &Path) -> Result<Option<Self>, RecordError> {
+    pub(crate) fn read(path: &Path) -> Result<Option<Self>, RecordError> {
         let bytes = match std::fs::read(path) {
             Ok(bytes) => bytes,
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),

@@ -36,7 +36,7 @@ pub struct Findings<'a> {
 }
 
 pub(super) const STATE: &str = "defect.json";
-pub(super) const INSTANCE: &str = "instance.smt2";
+pub(crate) const INSTANCE: &str = "instance.smt2";
 pub(super) const RUNS: &str = "runs.csv";
 const REPORT: &str = "report.md";
 /// Why a suspicion is a defect that a triage has confirmed.

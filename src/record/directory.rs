@@ -10,8 +10,9 @@ use nix::fcntl::{Flock, FlockArg};
 
 use super::error::RecordError;
 use super::file::{UNFINISHED, write_atomically};
+use super::version;
 
-/// The names in a run directory (design §7).
+/// The names in a run directory.
 pub mod names {
     /// Everything that decides the run, resolved.
     pub const CONFIG: &str = "config.toml";
@@ -100,7 +101,7 @@ impl RunDirectory {
             let name = entry.map_err(RecordError::read(root))?.file_name();
             let name = name.to_string_lossy();
             let name = name.strip_suffix(UNFINISHED).unwrap_or(&name);
-            let before = [names::LOCK, names::LOG, names::ENVIRONMENT];
+            let before = [names::LOCK, names::LOG, names::ENVIRONMENT, version::FILE];
             // Of the configuration only the file that would have become it.
             let left_behind = FOLDERS.iter().chain(&before).any(|own| name == *own)
                 || (name == names::CONFIG && !root.join(names::CONFIG).exists());
@@ -119,6 +120,7 @@ impl RunDirectory {
         Self::check_free(root)?;
         std::fs::create_dir_all(root).map_err(RecordError::write(root))?;
         let directory = Self::locked(root)?;
+        version::stamp(root)?;
         for folder in FOLDERS {
             let folder = root.join(folder);
             std::fs::create_dir_all(&folder).map_err(RecordError::write(&folder))?;
@@ -131,6 +133,7 @@ impl RunDirectory {
     /// # Errors
     /// [`RecordError::NotARun`], [`RecordError::Locked`], [`RecordError::Write`].
     pub fn open(root: &Path) -> Result<Self, RecordError> {
+        version::check(root)?;
         if !root.join(names::CONFIG).is_file() {
             return Err(RecordError::NotARun { path: root.to_owned(), missing: names::CONFIG });
         }
@@ -142,8 +145,11 @@ impl RunDirectory {
     /// # Errors
     /// [`RecordError::Locked`], [`RecordError::Write`].
     pub fn claim(root: &Path) -> Result<Self, RecordError> {
+        version::check(root)?;
         std::fs::create_dir_all(root).map_err(RecordError::write(root))?;
-        Self::locked(root)
+        let directory = Self::locked(root)?;
+        version::stamp(root)?;
+        Ok(directory)
     }
 
     /// Whether a folder is a run directory in which something was evaluated.

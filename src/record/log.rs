@@ -19,7 +19,7 @@ use super::journal::TOLD;
 use crate::coverage::LineCounts;
 use crate::evaluate::individual::{Evaluated, Observation};
 
-mod scan;
+pub(super) mod scan;
 mod similarities;
 
 pub use scan::Damage;

@@ -1,4 +1,4 @@
-//! The run directory (design §7): the only place that writes results.
+//! The run directory: the only place that writes results.
 //!
 //! Truth is the *observation log* (`observations/log`): one checksummed frame per evaluation, appended as it happens,
 //! and one per finished generation. Everything else can be made again from it and the configuration; the CSV files and
@@ -6,6 +6,7 @@
 
 mod beginning;
 mod checkpoint;
+mod copy;
 mod defects;
 mod directory;
 mod error;
@@ -20,12 +21,16 @@ mod reader;
 mod recorder;
 mod result;
 mod result_set;
+mod scripts;
 mod suspects;
 mod table;
 mod traces;
+pub(crate) mod version;
 
 pub use beginning::{read_environment, read_lines, read_seeds};
 pub use checkpoint::Checkpoint;
+pub(crate) use copy::copy_search;
+pub(crate) use defects::INSTANCE;
 pub use defects::{
     BY_TRIAGE, DefectStore, Findings, RunList, SearchRuns, open_defects, read_confirmation, read_defect,
 };
@@ -41,6 +46,7 @@ pub use reader::{
 };
 pub use recorder::{OBSERVATION_LOG, Recorder};
 pub use result_set::ResultSet;
+pub(crate) use scripts::ScriptLog;
 pub use suspects::{path_of as suspect_path, read_suspects};
 pub use table::{Row, Table};
 pub use traces::TraceStore;

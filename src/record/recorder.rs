@@ -1,6 +1,8 @@
 //! What a campaign writes, in the order in which it has to be written to survive a kill at any moment.
 
-use std::collections::{BTreeMap, BTreeSet};
+mod generations;
+
+use std::collections::BTreeMap;
 
 use super::beginning;
 use super::checkpoint::Checkpoint;
@@ -8,16 +10,18 @@ use super::defects::{DefectStore, Findings, RunList, SearchRuns};
 use super::directory::{RunDirectory, names};
 use super::error::RecordError;
 use super::format::{
-    Aftermath, CheckpointRecord, CoverageRow, DefectRecord, DefectState, Environment, EvaluationRow, FrontRow,
-    GenerationRow, LineTable, Spent, Summary, SuspectRow,
+    Aftermath, CoverageRow, DefectRecord, DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, LineTable,
+    Spent, Summary, SuspectRow,
 };
 use super::lessons::{Lesson, LessonStore};
-use super::log::{ObservationLog, Similarities, StoppedWithin};
+use super::log::ObservationLog;
 use super::reader::read_summary;
 use super::result;
+use super::scripts::ScriptLog;
 use super::suspects::SuspectStore;
 use super::table::Table;
 use super::traces::TraceStore;
+use super::version;
 use crate::config::Config;
 use crate::evaluate::individual::Evaluated;
 use crate::oracle::performance::RunRow;
@@ -39,6 +43,7 @@ pub struct Recorder {
     defects: DefectStore,
     suspects: SuspectStore,
     lessons: LessonStore,
+    scripts: ScriptLog,
     /// Where the rows of the current generation begin in `evaluations.csv`.
     generation_start: u64,
 }
@@ -70,6 +75,7 @@ impl Recorder {
         config: &Config,
     ) -> Result<(Self, Result<Option<Checkpoint>, RecordError>), RecordError> {
         let mut checkpoint = Checkpoint::read(&directory.path(names::CHECKPOINT));
+        version::stamp(directory.root())?;
         // When to stop may have changed, and the next resume is to know.
         beginning::write_config(&directory, config)?;
         let mut recorder = Self::open(directory)?;
@@ -94,7 +100,8 @@ impl Recorder {
         Ok((recorder, checkpoint))
     }
 
-    fn open(directory: RunDirectory) -> Result<Self, RecordError> {
+    /// Opens the record as it is.
+    pub(crate) fn open(directory: RunDirectory) -> Result<Self, RecordError> {
         let observations = directory.path(names::OBSERVATIONS);
         let evaluations = Table::open(&directory.path(names::EVALUATIONS))?;
         Ok(Recorder {
@@ -104,6 +111,7 @@ impl Recorder {
             defects: DefectStore::open(&directory.path(names::CANDIDATES), &directory.path(names::DEFECTS))?,
             suspects: SuspectStore::open(directory.root())?,
             lessons: LessonStore::open(directory.root())?,
+            scripts: ScriptLog::open(directory.root())?,
             generation_start: evaluations.position(),
             evaluations,
             directory,
@@ -113,6 +121,11 @@ impl Recorder {
     /// The run directory.
     pub fn directory(&self) -> &RunDirectory {
         &self.directory
+    }
+
+    /// Ends the recording, and keeps the lock.
+    pub(crate) fn into_directory(self) -> RunDirectory {
+        self.directory
     }
 
     /// The evaluations recorded so far.
@@ -311,57 +324,6 @@ impl Recorder {
         findings: Findings<'_>,
     ) -> Result<(), RecordError> {
         self.defects.conclude(number, state, reason, runs, findings)
-    }
-
-    /// Records the end of a generation: its rows once more, in slot order and with ranks, and its own row.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn generation(
-        &mut self,
-        rows: &[EvaluationRow],
-        row: &GenerationRow,
-        similarities: &Similarities,
-        spent: Spent,
-    ) -> Result<(), RecordError> {
-        self.log.append_generation(row.generation, rows.len() as u32, similarities, spent)?;
-        self.rows_of_generation(rows, row)
-    }
-
-    /// Records that the run stops within a generation. The checkpoint stays before that generation.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn stopped(
-        &mut self,
-        rows: &[EvaluationRow],
-        row: &GenerationRow,
-        similarities: &Similarities,
-        spent: Spent,
-    ) -> Result<(), RecordError> {
-        let evaluated = rows.iter().map(|row| row.id).collect();
-        let within = StoppedWithin { generation: row.generation, evaluated };
-        self.log.append_stopped(&within, similarities, spent)?;
-        self.rows_of_generation(rows, row)
-    }
-
-    fn rows_of_generation(&mut self, rows: &[EvaluationRow], row: &GenerationRow) -> Result<(), RecordError> {
-        self.evaluations.replace_from(self.generation_start, rows)?;
-        self.generations.append(row)
-    }
-
-    /// Replaces the checkpoint, then forgets the traces of the dead.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`]; the old checkpoint stays.
-    pub fn checkpoint(&mut self, checkpoint: &Checkpoint) -> Result<(), RecordError> {
-        checkpoint.write(&self.directory)?;
-        let CheckpointRecord { population, next_id, .. } = &checkpoint.record;
-        let alive: BTreeSet<u32> = population.iter().map(|member| member.id).collect();
-        // A run that goes through its log again knows of individuals that are still to be bred.
-        let is_needed = |id: u32| id >= *next_id || alive.contains(&id);
-        self.log.forget_similarities(is_needed);
-        self.traces.keep_only(is_needed)
     }
 
     /// Writes the result set: scripts by file name, the front, the archive as a table and as LCOV has it (not where no lines

@@ -4,13 +4,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::hunt::outcome::names as hunts;
-use crate::record::{RecordError, RunDirectory};
+use crate::record::{RecordError, RunDirectory, version};
 
-/// How deep runs may lie below a folder: `EXPERIMENT/runs/ARM/001`.
-const DEPTH: u32 = 4;
+/// How deep runs and hunts may lie below a folder: `EXPERIMENT/runs/ARM/DEFECT/001/hunt`.
+const DEPTH: u32 = 6;
 
 pub(super) fn is_hunt(folder: &Path) -> bool {
-    folder.join(hunts::CONFIG).is_file()
+    // Format 1 has only the second; a hunt that has just begun, only the first.
+    [hunts::CONFIG, hunts::HUNT].iter().any(|name| folder.join(name).is_file())
 }
 
 /// The runs and hunts in a folder, in the order of their names: the folder itself, or those below it. The hunt of a run, which
@@ -25,6 +26,7 @@ pub fn find(folder: &Path) -> Result<Vec<PathBuf>, RecordError> {
 }
 
 fn search(folder: &Path, depth: u32, found: &mut Vec<PathBuf>) -> Result<(), RecordError> {
+    version::check(folder)?;
     if RunDirectory::is_begun(folder) || is_hunt(folder) {
         found.push(folder.to_owned());
         return Ok(());

@@ -11,7 +11,7 @@ use std::time::{Duration, SystemTime};
 
 use serde::Serialize;
 
-use crate::record::{RecordError, RunDirectory};
+use crate::record::{RecordError, RunDirectory, version};
 use crate::smtlib::printer::first_assertion;
 
 pub use folders::find;
@@ -145,6 +145,7 @@ impl Standing {
     /// # Errors
     /// [`RecordError`] if a file is damaged or cannot be read.
     pub fn read(folder: &Path) -> Result<Option<Self>, RecordError> {
+        version::check(folder)?;
         if RunDirectory::is_begun(folder) {
             return fuzzing::read(folder).map(Some);
         }

@@ -5,8 +5,8 @@ use std::path::Path;
 use anyhow::Context;
 
 use super::bench::{Bench, Roles};
-use super::seeds;
-use crate::campaign::{Campaign, CampaignError, Report, Reserve, Setup, Source};
+use super::{old_replay, seeds};
+use crate::campaign::{Campaign, CampaignError, Report, Reserve, Setup, Source, migrate};
 use crate::config::{Config, Resolved, Settings};
 use crate::console::Console;
 use crate::generator::stringfuzz::Stringbreak;
@@ -14,7 +14,8 @@ use crate::generator::{Generator, Grammar, Swarm, grammar, is_about_strings};
 use crate::job::recorded::{load_theories, recorded};
 use crate::record::format::{Aftermath, LineTable};
 use crate::record::{
-    Journal, OBSERVATION_LOG, ObservationLog, Recorder, RunDirectory, TOLD, names, read_lines, read_seeds, read_summary,
+    Journal, OBSERVATION_LOG, ObservationLog, RecordError, Recorder, RunDirectory, TOLD, names, read_lines, read_seeds,
+    read_summary, version,
 };
 use crate::search::Strategy;
 use crate::smtlib::fragment::Fragment;
@@ -35,14 +36,14 @@ pub(crate) struct Asked<'a> {
     pub(crate) reserve: Reserve,
 }
 
-/// The campaign's report; an error as the cause that it is, which the exit code depends on.
-fn finished(result: Result<Report, CampaignError>) -> anyhow::Result<Report> {
-    result.map_err(|error| match error {
+/// An error as the cause that it is, which the exit code depends on.
+pub(super) fn cause(error: CampaignError) -> anyhow::Error {
+    match error {
         CampaignError::Record(error) => error.into(),
         CampaignError::Evaluate(error) => error.into(),
         CampaignError::Oracle(error) => error.into(),
         error @ CampaignError::Checkpoint(_) => error.into(),
-    })
+    }
 }
 
 /// What a campaign of either kind works with.
@@ -125,7 +126,7 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     ground.setup(bench.source(&config), |setup| {
         let texts = seeds::texts(&seeds);
         let recorder = Recorder::create(directory, &config, &environment, &lines, &texts)?;
-        finished(Campaign::new(setup, recorder).run())
+        Campaign::new(setup, recorder).run().map_err(cause)
     })
 }
 
@@ -154,13 +155,16 @@ pub(crate) fn resume(
     roles.check_same_as(&environment)?;
     let (lines, seeds) = (read_lines(root)?, seeds::parse_recorded(&read_seeds(root)?)?);
     anyhow::ensure!(
-        roles.lines().fingerprint == lines.fingerprint,
-        "the instrumented solver is another build than the one that the run began with"
+        roles.lines().has_same_lines(&lines),
+        "the instrumented solver is another build than the one that the run began with: it has other lines; build the same \
+         sources with the same compiler, or begin a new run"
     );
     Journal::open(&directory)?;
     let bench = Bench::new(roles, &config, jobs)?;
     let ground = Ground { config: &config, lines: &lines, seeds: &seeds, jobs, reserve, interrupt, console };
     ground.setup(bench.source(&config), |setup| {
+        let directory =
+            if version::is_unversioned(root) { migrate(setup, directory).map_err(cause)? } else { directory };
         let (recorder, checkpoint) = Recorder::resume(directory, &config)?;
         recorder.notes().iter().for_each(|note| console.warn(note));
         let checkpoint = checkpoint.unwrap_or_else(|error| {
@@ -168,7 +172,7 @@ pub(crate) fn resume(
             tracing::info!(target: TOLD, %error, "the checkpoint is of no use");
             None
         });
-        finished(Campaign::resumed(setup, recorder, checkpoint.as_ref()).and_then(Campaign::run))
+        Campaign::resumed(setup, recorder, checkpoint.as_ref()).and_then(Campaign::run).map_err(cause)
     })
 }
 
@@ -203,6 +207,13 @@ pub(crate) fn replay(
         Ground { config: &config, lines: &lines, seeds: &seeds, jobs, reserve: Reserve::default(), interrupt, console };
     ground.setup(Source::Replay(&log), |setup| {
         let recorder = Recorder::create(directory, &config, &environment, &lines, &texts)?;
-        finished(Campaign::new(setup, recorder).run())
+        match Campaign::new(setup, recorder).run() {
+            Err(CampaignError::Record(RecordError::NotRecorded { .. } | RecordError::NoSimilarity { .. }))
+                if old_replay::lacks_scripts(root)? =>
+            {
+                old_replay::take_over(setup, &log, out)
+            }
+            ended => ended.map_err(cause),
+        }
     })
 }

@@ -11,10 +11,12 @@ use crate::hunt::outcome::{Outcome, names as hunt_names};
 use crate::hunt::source::Themselves;
 use crate::hunt::{Plan, Position};
 use crate::job::hunt::{Keeping, Unwatched, hunted};
+use crate::job::input::read_script;
 use crate::job::recorded::{load_theories, recorded};
 use crate::job::solvers::verifiers;
 use crate::number::counted;
 use crate::operator::storm::Bounds;
+use crate::oracle::model::remove_printing;
 use crate::oracle::prover::{InstalledProver, Prover};
 use crate::record::format::SuspectRow;
 use crate::record::{names, read_json, read_suspects, suspect_path};
@@ -24,6 +26,7 @@ use crate::smtlib::script::Script;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
 use crate::solver::provision::{Cache, find, known_profiles};
+use crate::triage::cluster::shape;
 
 /// Judges the suspects of the run in `root` of which no earlier hunt has judged, within `allowance`, the strongest suspicions
 /// first: a run that is resumed goes on with its hunt, and keeps what it has found.
@@ -42,10 +45,16 @@ pub(super) fn judge_suspects(
     let resolved = config.resolved.as_ref().context("the configuration does not say what the solvers accept")?;
     let out = root.join(names::HUNT);
     // Those that were judged are no more among the suspects: it begins with the first.
-    let before = Outcome {
+    let mut before = Outcome {
         position: Position::default(),
         ..read_json::<Outcome>(&out.join(hunt_names::HUNT))?.unwrap_or_default()
     };
+    // Format 1 has no shapes, by which a defect is recognised when its suspect is judged again.
+    for defect in before.defects.iter_mut().filter(|defect| defect.shape.is_empty()) {
+        let (mut script, _) = read_script(&defect.folder(&out).join(hunt_names::REDUCED))?;
+        remove_printing(&mut script);
+        defect.shape = format!("{:032x}", shape(&script));
+    }
     let suspects = scripts(root, suspects, resolved.target_dialect)?;
     let provers = provers(&config.target, &config.reference, profiles)?;
     let provers: Vec<&dyn Prover> = provers.iter().map(|prover| prover as &dyn Prover).collect();

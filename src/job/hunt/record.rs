@@ -17,7 +17,7 @@ use crate::hunt::outcome::{Outcome, names};
 use crate::hunt::seeds::Seeds;
 use crate::job::input;
 use crate::oracle::prover::{InstalledProver, Prover};
-use crate::record::{RecordError, RunDirectory, names as record_names, read_json, write_atomically};
+use crate::record::{RecordError, RunDirectory, names as record_names, read_json, version, write_atomically};
 
 /// What `hunt.toml` says.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -91,8 +91,15 @@ impl Asked {
     }
 
     fn resumed(args: &HuntRequest, out: &Path) -> anyhow::Result<Self> {
+        version::check(out)?;
         let file = out.join(names::CONFIG);
         if !file.is_file() {
+            ensure!(
+                !out.join(names::HUNT).is_file(),
+                "{} does not record what its hunt was asked for (it is of format 1, or a run's own hunt), so it cannot go on; \
+                 its findings stay readable: begin a new hunt with another --out",
+                out.display()
+            );
             return Err(RecordError::NotARun { path: out.to_owned(), missing: names::CONFIG }.into());
         }
         let alone = RunDirectory::claim(out)?;
@@ -177,7 +184,7 @@ fn is_free(out: &Path) -> bool {
     let Ok(entries) = fs::read_dir(out) else { return !out.exists() };
     let left = [OsStr::new(record_names::LOCK), OsStr::new("hunt.toml.new")];
     let mut names = entries.flatten().map(|entry| entry.file_name());
-    names.all(|name| left.contains(&name.as_os_str()))
+    names.all(|name| left.contains(&name.as_os_str()) || version::is_own(&name))
 }
 
 /// The seeds of a hunt; none where formulas are made without.

@@ -6,10 +6,9 @@ use anyhow::Context;
 
 use super::TriageRequest;
 use super::gather::{Raw, runs_of_these_solvers};
-use super::progress::ISSUE;
 use super::reductions::Group;
 use crate::job::input::read_script;
-use crate::job::patterns::patterns_and_others_at;
+use crate::job::patterns::{KnownAt, known_at};
 use crate::job::recorded::recorded;
 use crate::known::{self, Pattern};
 use crate::record::names;
@@ -31,7 +30,7 @@ impl Beforehand {
     /// Reads what `--known` names, and what the runs among the inputs were told is known.
     ///
     /// # Errors
-    /// A path that cannot be read, a file that holds no pattern, or a folder with neither a pattern nor a confirmed defect.
+    /// A path that cannot be read, a file that holds no pattern, or a folder that has neither patterns nor results.
     pub(super) fn of(args: &TriageRequest) -> anyhow::Result<Self> {
         let mut beforehand = Beforehand::default();
         for path in &args.known {
@@ -45,7 +44,7 @@ impl Beforehand {
     }
 
     fn read(&mut self, path: &Path) -> anyhow::Result<()> {
-        let (patterns, reduced) = patterns_and_others_at(path, is_defect_without_pattern)?;
+        let KnownAt { patterns, reduced } = known_at(path)?;
         self.add(patterns);
         for file in reduced {
             self.shapes.push((shape(&read_script(&file)?.0), file));
@@ -101,11 +100,4 @@ fn known_to_all_inputs(args: &TriageRequest) -> anyhow::Result<Vec<String>> {
         shared.retain(|text| known.contains(text));
     }
     Ok(shared)
-}
-
-/// Whether a file is the reduced script of a confirmed defect that has no pattern, in a triage or in a run.
-fn is_defect_without_pattern(file: &Path) -> bool {
-    let has_beside = |name: &str| file.with_file_name(name).is_file();
-    let is_in_defects = file.ancestors().nth(2).is_some_and(|folder| folder.ends_with(names::DEFECTS));
-    file.ends_with(names::REDUCED) && (is_in_defects || has_beside(ISSUE)) && !has_beside(names::PATTERN)
 }

@@ -12,10 +12,12 @@ use super::investigation::Investigated;
 use super::progress::{CLUSTERS, JSON};
 use super::reductions::{Group, Slowed};
 use crate::job::triage::REPORT;
+use crate::oracle::performance::ConfirmSettings;
 use crate::record::{names, read_json, write_atomically};
 use crate::reduce::size::Size;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::parser::{ParseOptions, parse};
+use crate::triage::known::Known;
 use crate::triage::overview::{Conditions, Dropped, Reason};
 use crate::triage::report::{Defect, Member};
 
@@ -26,6 +28,40 @@ struct List {
     conditions: Option<Conditions>,
     defects: Vec<Defect>,
     dropped: Vec<Told>,
+}
+
+/// The file: format 1 has only the defects.
+#[derive(Deserialize)]
+#[serde(untagged)]
+enum Stored {
+    Defects(Vec<Defect>),
+    Whole(List),
+}
+
+impl Stored {
+    fn list(self) -> List {
+        match self {
+            Stored::Whole(list) => list,
+            Stored::Defects(defects) => {
+                List { conditions: defects.iter().find_map(conditions), defects, dropped: Vec::new() }
+            }
+        }
+    }
+}
+
+/// What the confirmation of a recorded defect says of the triage's solvers and limits.
+fn conditions(defect: &Defect) -> Option<Conditions> {
+    #[derive(Deserialize)]
+    struct Confirmation {
+        target: String,
+        reference: String,
+        settings: ConfirmSettings,
+    }
+    let Some(Known::Earlier(json)) = &defect.confirmed else { return None };
+    let Confirmation { target, reference, settings } = Confirmation::deserialize(json).ok()?;
+    let (limit_seconds, confirm_limit_seconds) =
+        (settings.search_limit.as_secs_f64(), settings.confirm_limit.as_secs_f64());
+    Some(Conditions { target, reference, limit_seconds, confirm_limit_seconds, known: Vec::new() })
 }
 
 /// An instance that it dropped.
@@ -45,8 +81,8 @@ impl Earlier {
     /// Reads what an earlier triage with the same solvers and limits left. What cannot be read is of no use.
     pub(super) fn read(bench: &Bench<'_>) -> Self {
         let out = &bench.args.out;
-        let list = match read_json::<List>(&out.join(JSON)) {
-            Ok(list) => list.filter(|list| list.conditions == Some(bench.conditions())),
+        let list = match read_json::<Stored>(&out.join(JSON)) {
+            Ok(stored) => stored.map(Stored::list).filter(|list| list.conditions == Some(bench.conditions())),
             Err(error) => {
                 tracing::info!("nothing of an earlier triage is taken over: {error}");
                 None

@@ -12,7 +12,7 @@ use crate::job::instances::{Instance, holds_defects, instances_of};
 use crate::job::place::{is_same, is_within};
 use crate::job::recorded::recorded;
 use crate::oracle::performance::RunRow;
-use crate::record::{BY_TRIAGE, names, read_confirmation, read_defect};
+use crate::record::{BY_TRIAGE, names, read_confirmation, read_defect, version};
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::printer::{PrintOptions, print};
 use crate::smtlib::script::Script;
@@ -59,6 +59,7 @@ pub(super) fn check(args: &TriageRequest) -> anyhow::Result<()> {
         bail!("--confirm-limit {} is below --limit {limit}, and so would confirm nothing", format_duration(confirm));
     }
     let out = &args.out;
+    version::check(out)?;
     for input in &args.inputs {
         // A run directory may well have its triage in it: only its defects and candidates are read.
         let clash = if holds_defects(input) { is_same(out, input) } else { is_within(out, input) };

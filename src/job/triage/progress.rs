@@ -31,9 +31,9 @@ use crate::triage::report::Like;
 use crate::triage::variants;
 
 /// A confirmed defect as the text of an issue.
-pub(super) const ISSUE: &str = "issue.md";
+pub(in crate::job) const ISSUE: &str = "issue.md";
 /// The list for programs, and for reports on the run.
-pub(super) const JSON: &str = "triage.json";
+pub(in crate::job) const JSON: &str = "triage.json";
 /// The folder of the defects.
 pub(in crate::job) const CLUSTERS: &str = "clusters";
 

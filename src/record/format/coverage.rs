@@ -42,6 +42,12 @@ impl LineTable {
             && self.file_of_slot.last().is_none_or(|&last| (last as usize) < self.files.len())
     }
 
+    /// Whether counts of one table mean the same in the other: the same sources, built again by the same compiler.
+    pub(crate) fn has_same_lines(&self, other: &LineTable) -> bool {
+        (&self.files, &self.file_of_slot, &self.line_of_slot)
+            == (&other.files, &other.file_of_slot, &other.line_of_slot)
+    }
+
     /// The file and line of a slot; `None` beyond the table.
     pub fn location(&self, slot: LineSlot) -> Option<(&str, u32)> {
         let file = *self.file_of_slot.get(slot.index())?;

@@ -1,6 +1,6 @@
 //! `summary.json`: what `report` and scripts read.
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// Reasons to stop after which a run can go on.
 const OPEN: [&str; 2] = ["interrupted", "failed"];
@@ -14,6 +14,7 @@ impl Summary {
 
 /// The run in numbers. Means are over the result set, that is the final population. Times are seconds.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(remote = "Self")]
 #[expect(missing_docs, reason = "the keys are described in docs/run-directory.md, with units")]
 pub struct Summary {
     pub variant: String,
@@ -67,6 +68,25 @@ pub struct Summary {
     pub afterwards_seconds: f64,
     #[serde(flatten)]
     pub aftermath: Aftermath,
+}
+
+impl Serialize for Summary {
+    /// Programs written against the first release read `confirmed`, which is `defects` once more.
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        #[derive(Serialize)]
+        struct Written<'a> {
+            #[serde(flatten, with = "Summary")]
+            summary: &'a Summary,
+            confirmed: u64,
+        }
+        Written { summary: self, confirmed: self.defects }.serialize(serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for Summary {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Summary::deserialize(deserializer)
+    }
 }
 
 /// What came of a run after its search; nothing of what was left out.

@@ -43,7 +43,7 @@ impl Damage {
 }
 
 /// The bytes of the sound frame at an offset; `None` if there is none.
-pub(super) fn frame_at(file: &AppendFile, offset: u64) -> Result<Option<Vec<u8>>, RecordError> {
+pub(in crate::record) fn frame_at(file: &AppendFile, offset: u64) -> Result<Option<Vec<u8>>, RecordError> {
     let left = file.length().saturating_sub(offset);
     if left < frame::PREFIX as u64 {
         return Ok(None);
@@ -57,7 +57,7 @@ pub(super) fn frame_at(file: &AppendFile, offset: u64) -> Result<Option<Vec<u8>>
 }
 
 /// Where the next sound frame begins, from an offset on.
-pub(super) fn next_frame(file: &AppendFile, from: u64) -> Result<Option<u64>, RecordError> {
+pub(in crate::record) fn next_frame(file: &AppendFile, from: u64) -> Result<Option<u64>, RecordError> {
     let mut start = from;
     while start < file.length() {
         // Stretches overlap by less than a mark, so that none is missed or found twice.

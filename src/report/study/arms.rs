@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use super::run::Run;
 use crate::experiment::{ExperimentFolder, Runs, names as layout};
-use crate::record::{RunDirectory, names};
+use crate::record::{RunDirectory, names, version};
 use crate::report::error::ReportError;
 
 /// Runs that are repeats of each other: they differ in their seeds.
@@ -47,6 +47,7 @@ impl Study {
     pub fn read(folders: &[PathBuf]) -> Result<Self, ReportError> {
         let mut study = Study::default();
         for folder in folders {
+            version::check(folder)?;
             if RunDirectory::has_run(folder) {
                 let name = folder
                     .file_name()

@@ -11,7 +11,7 @@ use crate::experiment::Discovery;
 use crate::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::record::format::{Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary};
 use crate::record::{
-    RecordedDefect, names, read_defects, read_environment, read_json, read_members, read_rows, read_summary,
+    RecordedDefect, names, read_defects, read_environment, read_json, read_members, read_rows, read_summary, version,
 };
 use crate::report::error::ReportError;
 
@@ -78,6 +78,7 @@ impl Run {
     /// # Errors
     /// [`ReportError`] if a file is missing, damaged or unreadable.
     pub fn read(root: &Path, label: String) -> Result<Self, ReportError> {
+        version::check(root)?;
         let config_path = root.join(names::CONFIG);
         let config = Config::resolve(Settings::read(&config_path)?)?;
         let config_text =

@@ -1,0 +1,83 @@
+//! What is recorded at the beginning and at the end of a generation.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use super::Recorder;
+use crate::evaluate::individual::Individual;
+use crate::record::format::{CheckpointRecord, EvaluationRow, GenerationRow, Spent};
+use crate::record::{Checkpoint, RecordError, ScriptLog, Similarities, StoppedWithin};
+
+impl Recorder {
+    /// The scripts that were bred so far.
+    pub(crate) fn scripts(&self) -> &ScriptLog {
+        &self.scripts
+    }
+
+    /// Records the scripts of a generation, before any of them is evaluated.
+    pub(crate) fn bred(&mut self, generation: u32, individuals: &[Arc<Individual>]) -> Result<(), RecordError> {
+        self.scripts.append(generation, individuals)
+    }
+
+    /// Records the end of a generation: its rows once more, in slot order and with ranks, and its own row.
+    ///
+    /// # Errors
+    /// [`RecordError::Write`].
+    pub fn generation(
+        &mut self,
+        rows: &[EvaluationRow],
+        row: &GenerationRow,
+        similarities: &Similarities,
+        spent: Spent,
+    ) -> Result<(), RecordError> {
+        self.log.append_generation(row.generation, rows.len() as u32, similarities, spent)?;
+        self.rows_of_generation(rows, row)
+    }
+
+    /// Records that the run stops within a generation. The checkpoint stays before that generation.
+    ///
+    /// # Errors
+    /// [`RecordError::Write`].
+    pub fn stopped(
+        &mut self,
+        rows: &[EvaluationRow],
+        row: &GenerationRow,
+        similarities: &Similarities,
+        spent: Spent,
+    ) -> Result<(), RecordError> {
+        let evaluated = rows.iter().map(|row| row.id).collect();
+        let within = StoppedWithin { generation: row.generation, evaluated };
+        self.log.append_stopped(&within, similarities, spent)?;
+        self.rows_of_generation(rows, row)
+    }
+
+    fn rows_of_generation(&mut self, rows: &[EvaluationRow], row: &GenerationRow) -> Result<(), RecordError> {
+        self.evaluations.replace_from(self.generation_start, rows)?;
+        self.generations.append(row)
+    }
+
+    /// Replaces the checkpoint, then forgets the traces of the dead.
+    ///
+    /// # Errors
+    /// [`RecordError::Write`]; the old checkpoint stays.
+    pub fn checkpoint(&mut self, checkpoint: &Checkpoint) -> Result<(), RecordError> {
+        checkpoint.write(&self.directory)?;
+        let CheckpointRecord { population, next_id, .. } = &checkpoint.record;
+        let alive: BTreeSet<u32> = population.iter().map(|member| member.id).collect();
+        // A run that goes through its log again knows of individuals that are still to be bred.
+        let is_needed = |id: u32| id >= *next_id || alive.contains(&id);
+        self.log.forget_similarities(is_needed);
+        self.traces.keep_only(is_needed)
+    }
+
+    /// Ends a generation whose `evaluations` are in the tables already; its own `row` is added unless it is there too.
+    pub(crate) fn close_generation(
+        &mut self,
+        generation: u32,
+        evaluations: usize,
+        row: Option<&GenerationRow>,
+    ) -> Result<(), RecordError> {
+        self.log.append_generation(generation, evaluations as u32, &Similarities::new(), self.log.spent())?;
+        row.map_or(Ok(()), |row| self.generations.append(row))
+    }
+}
