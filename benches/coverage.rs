@@ -3,9 +3,9 @@
 //! The solvers are those of `mulstringfuzz setup`, and `mulstringfuzz setup z3str3-libgcov`. `fastcov` is measured if
 //! it is on the search path.
 
-#[path = "../tests/gcov/mod.rs"]
+#[path = "../tests/integration/support/gcov/mod.rs"]
 mod gcov;
-#[path = "../tests/installed/mod.rs"]
+#[path = "../tests/integration/support/installed.rs"]
 mod installed;
 
 use std::path::Path;

@@ -6,10 +6,10 @@
 //!
 //! The solvers are those of `mulstringfuzz setup`, and `mulstringfuzz setup z3str3-libgcov`.
 
-#[path = "../tests/installed/mod.rs"]
+#[path = "../tests/integration/support/installed.rs"]
 mod installed;
 
-#[path = "../tests/gcov/mod.rs"]
+#[path = "../tests/integration/support/gcov/mod.rs"]
 mod gcov;
 mod gnu_diff;
 mod median;

@@ -3,7 +3,7 @@
 //!   cargo bench --bench traces                    speed
 //!   cargo bench --bench traces -- equality 300    that many pairs, whose common lines must be those of diff --minimal
 
-#[path = "../tests/installed/mod.rs"]
+#[path = "../tests/integration/support/installed.rs"]
 mod installed;
 
 mod gnu_diff;

@@ -98,10 +98,10 @@ def copy_project():
     names = subprocess.check_output(["git", "ls-files", "-zco", "--exclude-standard"], cwd=ROOT, text=True)
     for name in filter(lambda name: (ROOT / name).is_file(), names.split("\0")):
         content = (ROOT / name).read_bytes()
+        if name.startswith("tests/integration/"):
+            content = content.replace(b"crate::", b"crate::integration::")
         write(COPY / name, content)
         shutil.copymode(ROOT / name, COPY / name)
-        for test in INTEGRATION_TESTS if name.startswith("tests/") else []:
-            write(COPY / name.replace("tests", test, 1), content.replace(b"crate::", f"crate::{test}::".encode()))
 
 
 def list_mutants(modules):
@@ -142,7 +142,8 @@ def blamed(message):
 
 def build(mutants, verdicts):
     """Builds the tests, and drops mutants until they compile. Returns the test program."""
-    tests = "".join(f'#[path = "../{test}/{test}.rs"] mod {test};\n' for test in INTEGRATION_TESTS)
+    modules = "".join(f"mod {test}; " for test in ["support", *INTEGRATION_TESTS])
+    tests = f'#[path = "../tests/integration"] mod integration {{ {modules}}}\n'
     library = COPY / "src/lib.rs"
     library.write_text("#![allow(warnings)]\n" + library.read_text() + SWITCH + tests)
     originals = {it.file: (COPY / it.file).read_text() for it in mutants}
@@ -153,7 +154,7 @@ def build(mutants, verdicts):
         for file, text in originals.items():
             write(COPY / file, woven(text, [it for it in mutants if it.file == file]).encode())
         command = ["cargo", "test", "-q", "--lib", "--no-run", "--message-format=json", f"--target-dir={TARGET}", *profile]
-        environment = {**os.environ, "CARGO_TARGET_TMPDIR": str(WORK)}
+        environment = {**os.environ, "CARGO_TARGET_TMPDIR": str(WORK), "CARGO_BIN_EXE_mulstringfuzz": "unused"}
         built = subprocess.run(command, cwd=COPY, env=environment, stdout=subprocess.PIPE)
         said = [json.loads(line) for line in built.stdout.splitlines()]
         if built.returncode == 0:

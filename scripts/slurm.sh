@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A Slurm cluster of virtual nodes on this one machine, to try `experiment run --engine slurm`. Everything is in one folder; it uses
-# no systemd, no cgroups, and free ports of the loopback interface. It installs nothing and needs root.
+# no systemd, no cgroups, and free ports of the loopback interface. It installs nothing, and runs as whoever starts it.
 #
 #   scripts/slurm.sh start DIR [NODES]   starts it (2 nodes of one core each), and prints the line that makes Slurm's
 #                                        commands use it: eval "$(scripts/slurm.sh start DIR)"
@@ -105,7 +105,6 @@ start() {
         fail "please install Slurm (as root: apt-get install --no-install-recommends slurm-wlm munge); missing:" \
             "$(printf '%s\n' "${missing[@]}" | sort -u | tr '\n' ' ')"
     fi
-    [ "$(id -u)" = 0 ] || fail "the daemons must be started as root"
     [[ $nodes =~ ^[1-9][0-9]?$ ]] || fail "NODES must be 1 to 99, not $nodes"
     [[ $folder != *[[:space:]%]* ]] || fail "Slurm cannot have spaces or % in its own paths: $folder"
     # The path of a socket has 107 bytes at most.
@@ -125,8 +124,8 @@ start() {
     cat >"$SLURM_CONF" <<CONF
 ClusterName=local
 SlurmctldHost=$host(127.0.0.1)
-SlurmUser=root
-SlurmdUser=root
+SlurmUser=$(id -un)
+SlurmdUser=$(id -un)
 AuthType=auth/munge
 # A job that is put back into the queue begins again no sooner than its credential expires.
 AuthInfo=socket=$folder/run/munge.sock,cred_expire=5

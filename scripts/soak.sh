@@ -15,7 +15,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 if [ "${1:-}" = --faults ]; then
-    MULSTRINGFUZZ_ALL_FAULTS=1 exec cargo test --locked --test injected_faults -- --nocapture
+    MULSTRINGFUZZ_ALL_FAULTS=1 exec cargo test --locked --test integration injected_faults:: -- --nocapture
 fi
 crowded=false
 if [ "${1:-}" = --crowded ]; then

@@ -1,0 +1,81 @@
+//! Distinct defects at the smallest scale, on the real solvers: killed in the middle of a triage, started again, tables.
+
+use std::fs;
+use std::os::unix::process::CommandExt;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::time::{Duration, Instant};
+
+use mulstringfuzz::experiment::{Discovery, Triaged};
+use nix::sys::signal::{Signal, killpg};
+use nix::unistd::Pid;
+
+use crate::support::installed::solver;
+
+/// Far above what anything takes on a busy machine.
+const PATIENCE: Duration = Duration::from_mins(5);
+
+/// Runs, or continues, one arm beside the baseline `diverse-learn`.
+fn run_again(folder: &Path, arm: &str) -> Command {
+    let spec = Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments/distinct.toml");
+    let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
+    command.current_dir(folder).args(["experiment", "run"]).arg(spec);
+    command.args(["--arms", arm, "--scale", "smoke", "--quiet", "--jobs", "1"]);
+    command
+}
+
+/// Whether a triage below this folder has kept what a reduction cost.
+fn keeps_a_cost(folder: &Path) -> bool {
+    let entries = fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
+    entries
+        .into_iter()
+        .any(|path| if path.is_dir() { keeps_a_cost(&path) } else { path.extension().is_some_and(|it| it == "cost") })
+}
+
+#[test]
+fn a_killed_triage_goes_on_and_arms_are_compared_by_distinct_defects() {
+    solver("z3str3");
+    solver("cvc4");
+    let scratch = tempfile::tempdir().expect("a folder");
+    let folder = scratch.path();
+
+    let mut first = run_again(folder, "random").process_group(0).stdout(Stdio::null()).spawn().expect("it starts");
+    let begun = Instant::now();
+    let home = folder.join("runs/distinct-smoke/runs");
+    while !keeps_a_cost(&home) && first.try_wait().expect("our child").is_none() && begun.elapsed() < PATIENCE {
+        std::thread::sleep(Duration::from_millis(50));
+    }
+    let group = Pid::from_raw(i32::try_from(first.id()).expect("a process number"));
+    // It may have ended in the same moment.
+    let _ = killpg(group, Signal::SIGKILL);
+    first.wait().expect("our child");
+
+    let output = run_again(folder, "random").output().expect("it starts");
+    let said = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.success(), "{said}");
+    let printed = String::from_utf8_lossy(&output.stdout);
+    assert!(printed.starts_with("### Distinct against Archive of elites, learning"), "{printed}");
+
+    for arm in ["random", "diverse-learn"] {
+        let root: PathBuf = home.join(arm).join("001");
+        let triaged = Triaged::read(&root).expect("a record").expect("a triage that is over");
+        // The run and the confirmation at the end may go on: three runs of both, ten seeds.
+        assert!(triaged.solver_seconds < triaged.allowed_seconds + 6.0, "{triaged:?}");
+        let discovery = Discovery::read(&root).expect("what was found when");
+        assert_eq!(discovery.found.len(), triaged.distinct, "{discovery:?}");
+        assert!(discovery.found.iter().all(|moment| *moment > 0.0 && *moment <= discovery.end), "{discovery:?}");
+    }
+    let tables = folder.join("runs/distinct-smoke/tables");
+    let curve = fs::read_to_string(tables.join("discovery.csv")).expect("the curve");
+    assert!(curve.starts_with("arm,runs,seconds,distinct\nrandom,1,0,0\n"), "{curve}");
+    let before = fs::read_to_string(tables.join("runs.csv")).expect("the runs");
+    assert!(
+        before.lines().next().is_some_and(|head| head.ends_with("distinct,distinct_unlike,all_seconds")),
+        "{before}"
+    );
+    assert!(before.contains("\nrandom,1,1,,,"), "lines that nobody counted are not 0: {before}");
+    assert!(!tables.join("compare-timeouts.csv").exists(), "only distinct defects are compared");
+    // The arm `random` stays in the folder although it is not named.
+    assert!(run_again(folder, "diverse-learn").stdout(Stdio::null()).status().expect("it starts").success());
+    assert_eq!(fs::read_to_string(tables.join("runs.csv")).expect("the runs"), before, "nothing is left to do");
+}

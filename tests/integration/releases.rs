@@ -1,0 +1,83 @@
+//! The two promises to users (`docs/releases.md`): programs written against a release keep working, and what a release stored
+//! opens whole. `tests/releases/COMMIT.tar.zst` holds what `tests/releases/scenario.sh` left when it ran that release.
+
+mod interface;
+mod library;
+mod stored;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Output};
+
+use crate::support::installed::cache;
+
+/// The commits that are releases.
+const RELEASES: [&str; 2] = ["7ab8eb1", "6aea6c8"];
+
+fn fixtures() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/releases")
+}
+
+/// All files below a folder, in order.
+fn files(folder: &Path) -> Vec<PathBuf> {
+    let mut entries: Vec<PathBuf> =
+        fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("an entry").path()).collect();
+    entries.sort();
+    entries.into_iter().flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] }).collect()
+}
+
+/// What a release left, unpacked as if it had run here.
+struct Left {
+    release: &'static str,
+    folder: tempfile::TempDir,
+}
+
+impl Left {
+    fn by(release: &'static str) -> Self {
+        let folder = tempfile::tempdir().expect("a folder");
+        let archive = fs::File::open(fixtures().join(format!("{release}.tar.zst"))).expect("the archive");
+        tar::Archive::new(zstd::Decoder::new(archive).expect("zstd")).unpack(folder.path()).expect("tar");
+        let cache = cache();
+        let places = [folder.path(), cache.folder()].map(|path| path.display().to_string());
+        for file in files(folder.path()) {
+            let Ok(text) = fs::read_to_string(&file) else { continue };
+            if text.contains("@FOLDER@") || text.contains("@CACHE@") {
+                fs::write(file, text.replace("@FOLDER@", &places[0]).replace("@CACHE@", &places[1])).expect("writable");
+            }
+        }
+        Left { release, folder }
+    }
+
+    fn by_every_release() -> impl Iterator<Item = Left> {
+        RELEASES.into_iter().map(Left::by).inspect(|left| eprintln!("release {}", left.release))
+    }
+
+    fn path(&self, name: &str) -> PathBuf {
+        self.folder.path().join(name)
+    }
+
+    fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.path(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
+    }
+
+    fn json(&self, name: &str) -> serde_json::Value {
+        serde_json::from_str(&self.read(name)).expect("JSON")
+    }
+
+    /// Today's program in this folder, with these words.
+    fn run(&self, words: &str) -> Output {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
+        command.args(words.split_whitespace()).current_dir(self.folder.path()).output().expect("the program starts")
+    }
+
+    /// What it prints; it must succeed.
+    fn printed(&self, words: &str) -> String {
+        let output = self.run(words);
+        assert!(output.status.success(), "{words}: {}", String::from_utf8_lossy(&output.stderr));
+        String::from_utf8(output.stdout).expect("text")
+    }
+
+    fn printed_json(&self, words: &str) -> serde_json::Value {
+        serde_json::from_str(&self.printed(&format!("{words} --json"))).expect("JSON")
+    }
+}

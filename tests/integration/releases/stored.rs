@@ -1,0 +1,326 @@
+//! Promise 2: every command that reads a stored folder opens those of the releases whole.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::PathBuf;
+
+use serde_json::Value;
+
+use super::{Left, files};
+use crate::support::installed::{built, solver};
+
+/// The runs that a release left.
+const RUNS: [&str; 4] = ["paper", "default", "searches/runs/no-coverage/001", "searches/runs/stringfuzz/001"];
+/// Limits at which the stored defects are slow.
+const LIMITS: &str = "--limit 400ms --confirm-limit 400ms --no-explain";
+
+impl Left {
+    /// The files below a folder, if it is there, with their bytes.
+    fn contents(&self, folder: &str) -> BTreeMap<PathBuf, Vec<u8>> {
+        let root = self.path(folder);
+        let read =
+            |file: PathBuf| (file.strip_prefix(&root).expect("inside").to_owned(), fs::read(&file).expect("a file"));
+        root.is_dir().then(|| files(&root)).into_iter().flatten().map(read).collect()
+    }
+
+    /// The numbered folders in a folder.
+    fn count(&self, folder: &str) -> usize {
+        fs::read_dir(self.path(folder)).map_or(0, Iterator::count)
+    }
+
+    /// Leaves a run as if it had been killed: without its results, and without the end of its last generation.
+    fn kill(&self, run: &str) {
+        for name in ["summary.json", "front.csv", "coverage.csv"] {
+            fs::remove_file(self.path(run).join(name)).expect("a result");
+        }
+        fs::remove_dir_all(self.path(run).join("population")).expect("a population");
+        fs::create_dir(self.path(run).join("population")).expect("a folder");
+        let generations = self.read(&format!("{run}/generations.csv"));
+        let last = generations.trim_end().rfind('\n').expect("rows");
+        fs::write(self.path(run).join("generations.csv"), &generations[..=last]).expect("writable");
+        let log = fs::read(self.path(run).join("observations/log")).expect("a log");
+        let last = log.windows(4).rposition(|mark| mark == b"msf1").expect("frames");
+        assert!(String::from_utf8_lossy(&log[last..]).contains("\"stopped\""), "{run} ended within a generation");
+        fs::write(self.path(run).join("observations/log"), &log[..last]).expect("writable");
+    }
+
+    /// Resumes a run for five further evaluations, and checks that nothing of it is lost.
+    fn assert_resumes(&self, run: &str) {
+        let rows = self.read(&format!("{run}/evaluations.csv"));
+        let found = |left: &Left| left.count(&format!("{run}/defects")) + left.count(&format!("{run}/candidates"));
+        let (defects, before, wanted) =
+            (self.contents(&format!("{run}/defects")), found(self), rows.lines().count() - 1 + 5);
+        let summary = self.printed_json(&format!(
+            "fuzz --resume {run} --evaluations {wanted} --generations 99 --solver-budget 1h --no-confirm --no-triage --no-hunt"
+        ));
+        let after = self.read(&format!("{run}/evaluations.csv"));
+        assert!(after.starts_with(&rows), "{run}: the recorded evaluations stay:\n{rows}\n{after}");
+        assert_eq!((&summary["evaluations"], after.lines().count() - 1), (&wanted.into(), wanted), "{run}");
+        assert!(found(self) >= before && self.contents(&format!("{run}/defects")) == defects, "{run}");
+        assert_eq!(self.read(&format!("{run}/format")), "mulstringfuzz 3\n");
+        self.assert_replays(run, &format!("{}-resumed", run.replace('/', "-")));
+    }
+
+    fn assert_replays(&self, run: &str, out: &str) {
+        let stored = self.contents(run);
+        let summary = self.printed_json(&format!("fuzz --replay {run} --out {out}"));
+        assert!(self.contents(run) == stored, "{run}: a replay changes nothing of it");
+        for table in ["evaluations.csv", "generations.csv", "front.csv", "coverage.csv", "suspects.csv"] {
+            assert_eq!(self.read(&format!("{out}/{table}")), self.read(&format!("{run}/{table}")), "{run}: {table}");
+        }
+        for folder in ["population", "defects", "suspects"] {
+            assert!(
+                self.contents(&format!("{out}/{folder}")) == self.contents(&format!("{run}/{folder}")),
+                "{run}: {folder}"
+            );
+        }
+        let recorded = self.json(&format!("{run}/summary.json"));
+        for key in ["evaluations", "generations", "population", "front_size", "mean_t_score", "defects", "candidates"] {
+            assert_eq!(summary[key], recorded[key], "{run}: {key}");
+        }
+        assert_eq!(summary["stop_reason"], "replayed");
+    }
+}
+
+fn length(list: &Value) -> usize {
+    list.as_array().expect("a list").len()
+}
+
+/// The rows of a table, each by the names of its columns.
+fn cells(table: &str) -> Vec<BTreeMap<String, String>> {
+    csv::Reader::from_reader(table.as_bytes()).deserialize().map(|row| row.expect("a row")).collect()
+}
+
+fn get_solvers() {
+    for name in ["z3str3", "cvc4", "cvc4@1.8", "z3seq"] {
+        solver(name);
+    }
+}
+
+#[test]
+fn status_sees_every_run_and_hunt() {
+    for left in Left::by_every_release() {
+        let all = &left.printed_json("status .")["runs"];
+        let of = |folder: &str| {
+            let found = all.as_array().expect("a list").iter().find(|each| each["folder"] == format!("./{folder}"));
+            found.unwrap_or_else(|| panic!("{folder} is missing: {all:#}"))
+        };
+        for run in RUNS {
+            let summary = left.json(&format!("{run}/summary.json"));
+            assert_eq!(
+                (&of(run)["evaluations"], &of(run)["confirmed"]),
+                (&summary["evaluations"], &summary["defects"])
+            );
+            assert_eq!(of(run)["phase"], "finished");
+        }
+        for hunt in ["hunt", "hunts/runs/reduction/cut/001/hunt"] {
+            let outcome = left.json(&format!("{hunt}/hunt.json"));
+            assert_eq!((&of(hunt)["instances"], &of(hunt)["findings"]), (&outcome["instances"], &1.into()));
+            assert_eq!(of(hunt)["phase"], "finished");
+        }
+    }
+}
+
+#[test]
+fn a_report_shows_every_run_and_defect() {
+    for left in Left::by_every_release() {
+        for (folder, runs) in [("paper", 1), ("default", 1), ("searches", 2)] {
+            let written = left.printed_json(&format!("report {folder}"));
+            assert_eq!((&written["runs"], &written["unfinished"]), (&runs.into(), &0.into()), "{folder}");
+        }
+        let drawn = |report: &Value| report["drawn"].as_array().expect("a list").clone();
+        let today = drawn(&left.printed_json("report paper"));
+        assert!(drawn(&left.json("printed/report.json")).iter().all(|plot| today.contains(plot)), "{today:?}");
+        let page = left.read("default/report/report.html");
+        assert!(page.contains("str.contains") && page.contains("stable"), "the defect, as its triage judged it");
+    }
+}
+
+#[test]
+fn a_replay_gives_the_recorded_run() {
+    for left in Left::by_every_release() {
+        for (number, run) in RUNS.into_iter().enumerate() {
+            left.assert_replays(run, &format!("replay-{number}"));
+        }
+    }
+}
+
+/// Another seed breeds other scripts, as another generator does.
+#[test]
+fn a_replay_does_not_depend_on_what_is_bred_today() {
+    for left in Left::by_every_release() {
+        for run in ["paper", "default"] {
+            let config = left.read(&format!("{run}/config.toml"));
+            assert!(config.contains("seed = 0"));
+            fs::write(left.path(run).join("config.toml"), config.replace("seed = 0", "seed = 1")).expect("writable");
+            left.assert_replays(run, &format!("{run}-replay"));
+        }
+        let rows = left.read("paper/evaluations.csv");
+        fs::write(left.path("paper/evaluations.csv"), rows.replacen(",timeout,", ",unsat,", 1)).expect("writable");
+        let refused = left.run("fuzz --replay paper --out changed");
+        assert!(String::from_utf8_lossy(&refused.stderr).contains("is not as in the log"), "{refused:?}");
+    }
+}
+
+#[test]
+fn a_resumed_run_keeps_all_that_it_had() {
+    get_solvers();
+    for left in Left::by_every_release() {
+        RUNS[1..].iter().for_each(|run| left.assert_resumes(run));
+    }
+}
+
+#[test]
+fn a_run_that_was_killed_resumes_and_replays() {
+    get_solvers();
+    for left in Left::by_every_release() {
+        left.kill("default");
+        left.printed("fuzz --replay default --out replay");
+        assert_eq!(left.read("replay/evaluations.csv"), left.read("default/evaluations.csv"));
+        left.assert_resumes("default");
+    }
+}
+
+#[test]
+fn a_run_with_coverage_resumes_on_a_new_build_of_the_same_lines() {
+    get_solvers();
+    let notes = built("z3str3-gcov").notes().expect("it is instrumented");
+    // The stored runs counted the lines that GCC 12.2 compiles.
+    let is_same_compiler = &fs::read(notes.join("shell/main.gcno")).expect("notes")[4..8] == b"*22B";
+    for left in Left::by_every_release() {
+        if is_same_compiler {
+            let lines = left.json("paper/summary.json")["total_lines"].as_u64();
+            left.assert_resumes("paper");
+            assert!(left.json("paper/summary.json")["total_lines"].as_u64() >= lines);
+        } else {
+            let refused = left.run("fuzz --resume paper");
+            assert!(String::from_utf8_lossy(&refused.stderr).contains("it has other lines"), "{refused:?}");
+        }
+    }
+}
+
+#[test]
+fn a_hunt_goes_on_or_says_why_it_cannot() {
+    get_solvers();
+    for left in Left::by_every_release() {
+        let findings = left.contents("hunt/findings");
+        if left.path("hunt/hunt.toml").is_file() {
+            assert_eq!(left.printed_json("hunt --resume hunt -n 15")["instances"], 15);
+        } else {
+            let refused = left.run("hunt --resume hunt");
+            assert!(String::from_utf8_lossy(&refused.stderr).contains("begin a new hunt"), "{refused:?}");
+        }
+        let after = left.contents("hunt/findings");
+        assert!(findings.iter().all(|(name, bytes)| after.get(name) == Some(bytes)));
+    }
+}
+
+#[test]
+fn a_triage_reads_every_candidate_and_defect() {
+    get_solvers();
+    for left in Left::by_every_release() {
+        for run in ["paper", "default"] {
+            let triage = left.printed_json(&format!("triage {run} {LIMITS} --budget 3s --out {run}-triage"));
+            let defects = triage["defects"].as_array().expect("a list");
+            let read =
+                defects.iter().map(|defect| length(&defect["members"])).sum::<usize>() + length(&triage["dropped"]);
+            assert!(
+                read >= left.count(&format!("{run}/defects")) + left.count(&format!("{run}/candidates")),
+                "{triage:#}"
+            );
+            assert!(!defects.is_empty(), "{triage:#}");
+        }
+        // In its own folder a triage goes on, even without a budget to confirm anything again.
+        let again = left.printed_json(&format!("triage seeds {LIMITS} --budget 1ms --out triage"));
+        assert!(again["defects"][0]["confirmed"].is_object(), "{again:#}");
+    }
+}
+
+#[test]
+fn what_a_run_or_triage_found_is_known() {
+    get_solvers();
+    for left in Left::by_every_release() {
+        for known in ["triage", "default"] {
+            let triage = left.printed_json(&format!("triage seeds --known {known} {LIMITS} --out after-{known}"));
+            assert_eq!((length(&triage["defects"]), length(&triage["dropped"])), (0, 1), "{known}: {triage:#}");
+            let out = format!("without-{known}");
+            left.printed(&format!(
+                "fuzz --known {known} --instrumented none --seeds seeds --pop 1 --generations 0 --limit 400ms --no-hunt --out {out}"
+            ));
+            let rows = left.read(&format!("{out}/evaluations.csv"));
+            assert!(rows.contains(",seed,neutralise,"), "{known}: the known defect is taken out of the seed: {rows}");
+        }
+        // A run that confirmed nothing is accepted, too.
+        left.printed("fuzz --known paper --instrumented none --pop 1 --generations 0 --limit 400ms --no-hunt --no-confirm --out fresh");
+    }
+}
+
+#[test]
+fn a_matrix_has_every_defect_and_finding() {
+    get_solvers();
+    for left in Left::by_every_release() {
+        for (folder, below) in [("default", "defects"), ("triage", "clusters"), ("hunt", "findings")] {
+            let matrix = left.printed_json(&format!("matrix {folder} --solver z3seq --solver cvc4@1.8 --limit 400ms"));
+            assert_eq!(length(&matrix["rows"]), left.count(&format!("{folder}/{below}")), "{folder}: {matrix:#}");
+        }
+    }
+}
+
+#[test]
+fn an_experiment_has_the_tables_that_it_had() {
+    for left in Left::by_every_release() {
+        for experiment in ["searches", "hunts"] {
+            let before = left.contents(&format!("{experiment}/tables"));
+            let status = left.printed_json(&format!("experiment status {experiment}"));
+            assert!(
+                status["runs"].as_array().expect("runs").iter().all(|run| run["phase"] == "finished"),
+                "{status:#}"
+            );
+            left.printed(&format!("experiment run {experiment}.toml --scale tiny --out {experiment}"));
+            left.printed(&format!("experiment tables {experiment}"));
+            for (name, bytes) in before.iter().filter(|(name, _)| name.extension().is_some_and(|it| it == "csv")) {
+                let after = left.read(&format!("{experiment}/tables/{}", name.display()));
+                let before = String::from_utf8_lossy(bytes);
+                let (old, new) = (cells(&before), cells(&after));
+                assert_eq!(old.len(), new.len(), "{}", name.display());
+                let kept = old
+                    .iter()
+                    .zip(&new)
+                    .all(|(old, new)| old.iter().all(|(column, cell)| new.get(column) == Some(cell)));
+                assert!(kept, "{}:\n{before}\n{after}", name.display());
+            }
+        }
+    }
+}
+
+#[test]
+fn a_newer_format_is_refused_and_left_as_it_is() {
+    let left = Left::by(super::RELEASES[1]);
+    for folder in ["default", "hunt", "triage", "searches"] {
+        fs::write(left.path(folder).join("format"), "mulstringfuzz 4\n").expect("writable");
+    }
+    let before = left.contents("");
+    for words in [
+        "status default",
+        "status hunt",
+        "status .",
+        "report default",
+        "report searches",
+        "fuzz --resume default",
+        "fuzz --replay default --out new",
+        "fuzz --known triage --out new",
+        "hunt --resume hunt",
+        "triage default --out new",
+        "triage seeds --out triage",
+        "reduce seeds/slow.smt2 --keep slow --known triage",
+        "matrix hunt --solver z3seq",
+        "experiment status searches",
+        "experiment tables searches",
+        "experiment run searches.toml --scale tiny --out searches",
+    ] {
+        let refused = left.run(words);
+        let said = String::from_utf8_lossy(&refused.stderr);
+        assert!(refused.status.code() == Some(2) && said.contains("it has format 4"), "{words}: {said}");
+    }
+    assert!(left.contents("") == before);
+}

@@ -1,0 +1,116 @@
+#!/usr/bin/env bash
+# Uses the `mulstringfuzz` on the PATH as a program written against the first release would, in the working folder, and keeps all
+# that such a program can depend on: help/, printed/, exit-codes.txt and the stored results.
+#
+# `scripts/record-release.sh` packs what a release leaves. The tests run the same commands on today's program, and compare.
+# Options here must stay those of the first release.
+#   --help-only   only help/
+#   --stored      also default/, a run with all defaults that a budget ends within a generation; chance decides what it holds
+set -euo pipefail
+
+mkdir help printed seeds wrong
+
+# help WORD…: the help of a subcommand and of all below it.
+help() {
+    local name="mulstringfuzz${*:+ $*}" below
+    local file="help/${name// /_}.txt"
+    mulstringfuzz "$@" --help >"$file"
+    while read -r below; do
+        [ "$below" = help ] || help "$@" "$below"
+    done < <(sed -n '/^Commands:/,/^$/s/^  \([a-z][a-z0-9-]*\).*/\1/p' "$file")
+}
+
+# use NAME ARGUMENT…: keeps the exit code, and what is printed if it is JSON.
+use() {
+    local name=$1 code=0 file=/dev/null
+    shift
+    [[ " $* " != *" --json "* ]] || file=printed/$name.json
+    mulstringfuzz "$@" >"$file" || code=$?
+    echo "$name $code" >>exit-codes.txt
+}
+
+cat >seeds/slow.smt2 <<'END'
+(set-logic QF_S)
+(declare-fun s () String)
+(declare-fun t () String)
+(assert (str.contains t (str.++ "a" s)))
+(check-sat)
+END
+cat >quick.smt2 <<'END'
+(set-logic QF_S)
+(declare-fun s () String)
+(assert (= (str.len s) 1))
+(assert (str.prefixof "a" s))
+(check-sat)
+END
+# CVC4 1.8 answers unsat.
+cat >wrong/cut.smt2 <<'END'
+(set-logic QF_SLIA)
+(declare-fun n () Int)
+(assert (= "-" (str.++ (str.substr "k" 0 n) "-" (str.substr "k" 0 n))))
+(check-sat)
+END
+echo '(model (define-fun s () String "b"))' >model.smt2
+echo '(assert (= 1 "a"))' >ill-sorted.smt2
+cat >searches.toml <<'END'
+title = "Two searches"
+baseline = "no-coverage"
+compute = ["results", "comparison"]
+scale.tiny = { repeats = 1, measure-limit = "100ms" }
+arm = [{ name = "no-coverage", settings = { variant = "no-coverage" } }, { name = "stringfuzz", settings = { variant = "stringfuzz" } }]
+[settings]
+target = "z3str3"
+reference = "cvc4"
+instrumented = "none"
+population = 4
+generations = 1
+limit = "100ms"
+observe-limit = "100ms"
+trace = { max-lines = 200 }
+END
+cat >hunts.toml <<'END'
+title = "One hunt"
+compute = ["iterations", "sizes"]
+hunt = { minimise = "none" }
+grid = { depth = [2], assertions = [2] }
+scale.tiny = { repeats = 1, hunt = { instances = 10, limit = "500ms" } }
+arm = [{ name = "reduction", hunt = { minimise = "reduction" } }]
+defect = [{ name = "cut", seeds = ["wrong/cut.smt2"], solver = "cvc4@1.8", kind = "refutation-unsoundness" }]
+END
+
+help
+# Batch scripts on clusters call this one, which is not listed.
+help experiment task
+[ "${1:-}" != --help-only ] || exit 0
+limits=(--limit 400ms --confirm-limit 400ms --jobs 1)
+use setup setup z3str3 cvc4 cvc4@1.8 z3seq cvc5@1.0.3 --json
+use solvers solvers z3str3 --json
+use fuzz-paper fuzz --variant default --seeds seeds --pop 4 --generations 2 "${limits[@]}" --observe-limit 100ms \
+    --trace-max-lines 200 --no-confirm --no-triage --no-hunt --out paper --json
+plain=(--instrumented none --seeds seeds "${limits[@]}" --observe-limit 100ms --trace-max-lines 200)
+use fuzz-confirmed fuzz "${plain[@]}" --pop 1 --generations 1 --no-triage --no-hunt --out confirmed --fail-on-defect --json
+[ "${1:-}" != --stored ] || mulstringfuzz fuzz "${plain[@]}" --pop 10 --solver-budget 8s --out default >/dev/null
+use fuzz-replay fuzz --replay paper --out replayed --json
+rm -r replayed
+use hunt hunt --seeds wrong --strategy storm --depth 2 --assertions 2 -n 10 --solver cvc4@1.8 --solver z3seq --out hunt \
+    --fail-on-defect --json
+use triage triage seeds "${limits[@]}" --no-explain --out triage --fail-on-defect --json
+use matrix matrix triage --solver z3str3 --solver z3seq --limit 400ms --out matrix --json
+use experiment-run experiment run searches.toml --scale tiny --out searches --jobs 1 --json
+use experiment-hunts experiment run hunts.toml --scale tiny --out hunts --jobs 1 --json
+use experiment-status experiment status searches --json
+use experiment-tables experiment tables searches --json
+use report report paper --out report --json
+use evaluate evaluate quick.smt2 --limit 400ms --json
+use explain explain seeds/slow.smt2 --against quick.smt2 --limit 400ms --observe-limit 100ms --budget 500ms --out explained --json
+use similarity similarity quick.smt2 quick.smt2 --json
+use reduce reduce quick.smt2 --keep result --out reduced.smt2 --json
+use eval eval quick.smt2 --model model.smt2 --json
+use check check quick.smt2 ill-sorted.smt2 --json
+use convert convert --dialect smtlib-2.5 quick.smt2
+use generate generate strings -n 1 --out generated
+use mutate mutate mulstringfuzz quick.smt2 -n 1 --out mutants
+use unknown-option fuzz --no-such-option
+use existing-folder fuzz --out paper
+use missing-solver evaluate quick.smt2 --target z3@4.8.9999
+use unwritable report paper --out quick.smt2/below
