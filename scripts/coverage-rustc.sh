@@ -1,3 +1,3 @@
 #!/bin/sh
-# Runs the compiler so that our own code counts the lines that it executes: for `scripts/test.sh --coverage`.
+# Runs the compiler so that our own code counts the lines that it executes: for `scripts/coverage.sh`.
 exec "$@" -Cinstrument-coverage

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Prints how many lines and functions of each module the last `scripts/test.sh --coverage` executed, and writes the lines to
+# Runs all tests, prints how many lines and functions of each module they executed, and writes the lines to
 # target/coverage/lcov.info. Files named tests.rs are left out; test modules within other files count as code.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-folder=${CARGO_TARGET_DIR:-target}/coverage
+folder=$(realpath -m "${CARGO_TARGET_DIR:-target}/coverage")
 # The format of the counters changes with LLVM's version, so the tools must be the compiler's.
 version=$(rustc -vV | sed -n 's/^LLVM version: \([0-9]*\).*/\1/p')
 tool() {
@@ -14,6 +14,13 @@ if ! profdata=$(tool llvm-profdata) || ! cov=$(tool llvm-cov); then
     echo "coverage.sh: LLVM's tools are missing: run \`rustup component add llvm-tools\`, or install llvm-$version" >&2
     exit 1
 fi
+
+rm -rf "$folder"
+mkdir -p "$folder"
+# All processes of one program add to one file.
+export RUSTC_WORKSPACE_WRAPPER=$PWD/scripts/coverage-rustc.sh LLVM_PROFILE_FILE=$folder/counters/%m.profraw
+scripts/test.sh --no-fail-fast
+cargo test --locked --no-run --message-format=json --quiet | sed -n 's/.*"executable":"\([^"]*\)".*/\1/p' >"$folder/programs"
 
 # A process that a test killed may have left a torn file.
 "$profdata" merge --sparse --failure-mode=all "$folder"/counters/*.profraw -o "$folder/tests.profdata"

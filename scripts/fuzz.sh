@@ -2,7 +2,7 @@
 # Fuzzes the parsers (fuzz/) with libFuzzer, on the project's own toolchain:
 #   scripts/fuzz.sh [TARGET [SECONDS [LIBFUZZER-ARGUMENT…]]]   one target, or each, for SECONDS (default: 60)
 #   scripts/fuzz.sh SECONDS                                    each target for SECONDS
-#   scripts/fuzz.sh --ci                                       each target for 30 s from its seeds alone, on all cores
+#   scripts/fuzz.sh --ci                                       each target for a fixed number of seeded runs from its seeds alone, on all cores
 #   scripts/fuzz.sh --build                                    only builds the targets
 # Findings go to fuzz/artifacts/TARGET; `scripts/fuzz.sh TARGET 0 FILE` reproduces one.
 set -euo pipefail
@@ -10,11 +10,13 @@ cd "$(dirname "$0")/.."
 
 targets=(answer evaluate gcno model mutants parse_print record settings theory trace)
 corpora=fuzz/corpus
+# Inputs of each target with --ci, its seeds among them.
+gate_runs=5000
 programs=${CARGO_TARGET_DIR:-target}/debug
 
 # Only our own code is instrumented, so the dependencies are those of the tests and need no second build.
 build() {
-    RUSTC_WORKSPACE_WRAPPER=$PWD/fuzz/rustc.sh cargo build --locked --quiet -p mulstringfuzz-fuzz
+    RUSTC_WORKSPACE_WRAPPER=$PWD/fuzz/rustc.sh cargo build --locked --quiet -p mulstringfuzz-fuzz "$@"
 }
 
 # Text files in pieces of some lines: what a fuzzer can recombine is small.
@@ -88,7 +90,12 @@ run() {
 scratch=$(mktemp -d -p "$([ -w /dev/shm ] && echo /dev/shm || echo /tmp)" mulstringfuzz-fuzz.XXXXXX)
 trap 'rm -rf "$scratch"' EXIT
 
-build
+if [ "${1:-}" = --ci ]; then
+    # For so few runs, optimising would take longer than it saves.
+    build --config profile.dev.package.mulstringfuzz.opt-level=0
+else
+    build
+fi
 [ "${1:-}" != --build ] || exit 0
 if [ "${1:-}" = --ci ]; then
     # A corpus of its own: the same start whatever was found before.
@@ -96,7 +103,7 @@ if [ "${1:-}" = --ci ]; then
     for target in "${targets[@]}"; do
         while [ "$(jobs -r | wc -l)" -ge "$(nproc)" ]; do sleep 0.2; done
         # The timeout is by the clock, and a busy machine must not fail the check.
-        run "$target" -seed=1 -max_total_time=30 -timeout=120 "$corpora/$target" 2>"$scratch/$target.log" &&
+        run "$target" -seed=1 "-runs=$gate_runs" -timeout=120 "$corpora/$target" 2>"$scratch/$target.log" &&
             touch "$scratch/$target.passed" &
     done
     wait

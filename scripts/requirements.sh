@@ -1,48 +1,69 @@
 #!/usr/bin/env bash
-# Installs the programs that the instrumented build and the downloads call, if they are missing (Debian, as root).
-# With --tests, also installs what the tests need: a browser to show reports, Slurm to run an experiment, and LLVM's tools
-# to read our own coverage.
+# Checks for all that building and `mulstringfuzz setup` need of the machine. As root on Debian or Ubuntu it installs what is
+# missing; otherwise it prints the one command that does, and ends with exit code 3.
+#   --tests   also what the tests need: a browser to show reports, Slurm to run an experiment, CMake
+#   --lints   also what scripts/check.sh needs
 set -euo pipefail
 
-is_known() {
-    [ -n "$(apt-cache madison "$1" 2>/dev/null)" ]
-}
-
-update_unless_known() {
-    if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null && ! is_known "$1"; then
-        apt-get update -qq
-    fi
-}
-
 missing=()
-for need in g++:g++ make:make python3:python3 gcov:gcc; do
-    command -v "${need%%:*}" >/dev/null || missing+=("${need##*:}")
-done
-python3 -m pip --version >/dev/null 2>&1 || missing+=(python3-pip)
-if [ "${1:-}" = --tests ]; then
-    PATH=$PATH:/usr/sbin
-    for need in chromium:chromium sbatch:slurm-wlm slurmctld:slurm-wlm munged:munge; do
-        command -v "${need%%:*}" >/dev/null || missing+=("${need##*:}")
+# need PROGRAM PACKAGE
+need() {
+    PATH=$PATH:/usr/sbin command -v "$1" >/dev/null || missing+=("$2")
+}
+
+# The major version of a GCC; nothing of another compiler.
+major() {
+    "$1" -x c++ -dM -E /dev/null 2>/dev/null | awk '$2 == "__clang__" { other = 1 } $2 == "__GNUC__" { major = $3 }
+        END { if (!other) print major }' || true
+}
+
+# `setup` chooses the same way (src/solver/provision/compiler.rs).
+need_gcc() {
+    local compiler own
+    for compiler in "${CXX:-g++}" g++ g++-1{5,4,3,2}; do
+        [[ $(major "$compiler") != 1[2-5] ]] || return 0
     done
-    # `setup` unpacks some of Debian's packages into its cache, for which apt needs its lists.
-    update_unless_known libcadical-dev
-    llvm=$(rustc -vV 2>/dev/null | sed -n 's/^LLVM version: \([0-9]*\).*/\1/p' || true)
-    if [ -n "$llvm" ] && ! command -v "llvm-cov-$llvm" >/dev/null && [ ! -x "$(rustc --print target-libdir)/../bin/llvm-cov" ]; then
-        update_unless_known "llvm-$llvm"
-        # Where the distribution lacks this version, coverage.sh says what to do.
-        ! is_known "llvm-$llvm" || missing+=("llvm-$llvm")
+    own=$(major g++)
+    if [ -z "$own" ]; then
+        missing+=(g++)
+    else
+        missing+=("g++-$((own < 12 ? 12 : 15))")
     fi
+}
+
+need_gcc
+need cc gcc
+need make make
+python3 -c 'import pip' 2>/dev/null || missing+=(python3-pip)
+for option in "$@"; do
+    case $option in
+    --tests)
+        command -v chromium-browser google-chrome chrome >/dev/null || need chromium chromium
+        need slurmctld slurm-wlm
+        need munged munge
+        need cmake cmake
+        ;;
+    --lints) need shellcheck shellcheck && need git git ;;
+    *) echo "requirements.sh: the options are --tests and --lints, not $option" >&2 && exit 2 ;;
+    esac
+done
+
+complete=true
+if ! command -v cargo >/dev/null; then
+    echo "requirements.sh: Rust is missing: install it with rustup (https://rustup.rs)" >&2
+    complete=false
 fi
-if [ ${#missing[@]} -eq 0 ]; then
-    exit 0
+if [ ${#missing[@]} = 0 ]; then
+    $complete || exit 3
+elif ! command -v apt-get >/dev/null; then
+    echo "requirements.sh: install what Debian calls: ${missing[*]}" >&2
+    exit 3
+elif [ "$(id -u)" != 0 ] || ! $complete; then
+    echo "requirements.sh: packages are missing. Install them, then start again:" >&2
+    echo "  sudo sh -c 'apt-get update && apt-get install --no-install-recommends ${missing[*]}'" >&2
+    exit 3
+else
+    echo "requirements.sh: installing ${missing[*]}" >&2
+    apt-get update -qq
+    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}"
 fi
-if ! command -v apt-get >/dev/null; then
-    echo "requirements.sh: please install: ${missing[*]}" >&2
-    exit 1
-fi
-if [ "$(id -u)" != 0 ]; then
-    echo "requirements.sh: please run as root: apt-get install ${missing[*]}" >&2
-    exit 1
-fi
-apt-get update -qq
-DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}"

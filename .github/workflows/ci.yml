@@ -11,7 +11,7 @@ permissions:
 jobs:
   all:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
       # Solvers and the instrumented build: made once for each set of profiles.
@@ -20,6 +20,9 @@ jobs:
           path: ~/.cache/mulstringfuzz
           key: solvers-${{ hashFiles('src/solver/profiles.toml', 'gcov-tools/**', 'launchers/**') }}
           restore-keys: solvers-
-      - run: sudo scripts/requirements.sh --tests
-      - run: rustup component add llvm-tools
+      - uses: actions/cache@v4
+        with:
+          path: target
+          key: target-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml') }}
+      - run: sudo env "PATH=$PATH" scripts/requirements.sh --tests --lints
       - run: .ci/run
