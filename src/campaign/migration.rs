@@ -1,90 +1,117 @@
 //! Brings a run of format 1 or 2 to where this program can go on with it.
 //!
-//! Those formats keep only the scripts of survivors, candidates and suspects, and their programs bred the others again. Today's
-//! generators make other scripts, so the generation within which such a run stopped cannot be completed. It ends where it is:
-//! its evaluations, coverage and solver time count, and the population is the one that the run left.
+//! Those formats keep only some of their scripts, and their programs bred the others again. Where today's generators make other
+//! scripts, the generations behind the checkpoint cannot be repeated or completed. They end as they are recorded: their
+//! evaluations, coverage and solver time count, and the population is the one that the run left.
 
-use std::collections::BTreeMap;
-use std::fs;
-use std::path::Path;
+mod stored;
+
 use std::sync::Arc;
 
 use super::population::Known;
-use super::selection::ranked;
-use super::{Campaign, CampaignError, Setup, restore, statistics};
+use super::selection::{Contender, ranked};
+use super::{Campaign, CampaignError, Setup, Source, breeding, restore, statistics};
 use crate::evaluate::individual::{Evaluated, Individual, IndividualId, Origin};
-use crate::record::format::{EvaluationRow, FrontRow, GenerationRow};
-use crate::record::{Checkpoint, RecordError, Recorder, RunDirectory, names, read_population, read_rows, read_summary};
+use crate::record::format::{EvaluationRow, GenerationRow};
+use crate::record::{Checkpoint, RecordError, Recorder, RunDirectory, names, read_sound_rows, version};
 use crate::search::Objectives;
-use crate::smtlib::parser::{ParseOptions, parse};
+use crate::search::nsga2::Ranked;
 use crate::smtlib::script::Script;
+use stored::Stored;
 
-/// What a run that stopped in good order left of its population.
-struct Survivors {
-    scripts: BTreeMap<u32, Script>,
-    front: Vec<FrontRow>,
-}
-
-/// Moves the checkpoint of the run in `directory` behind its last evaluation. It can be stopped and called again at any point.
+/// Moves the checkpoint of the run in `directory` behind its last evaluation, unless the ordinary loop can get there. It can be
+/// stopped and called again at any point.
 ///
 /// # Errors
-/// [`CampaignError`] if the record cannot be read or written.
+/// [`CampaignError`] if the record cannot be read or written, or is so damaged that going on would lose evaluations.
 pub(crate) fn migrate(setup: Setup<'_>, directory: RunDirectory) -> Result<RunDirectory, CampaignError> {
     let root = directory.root().to_owned();
-    let checkpoint = Checkpoint::read(&root.join(names::CHECKPOINT)).ok().flatten();
     let mut campaign = Campaign::new(setup, Recorder::open(directory)?);
-    if let Some(checkpoint) = &checkpoint {
-        match restore::state(checkpoint, &campaign.setup, &mut campaign.recorder) {
+    let mut rows: Vec<EvaluationRow> = read_sound_rows(&root.join(names::EVALUATIONS))?;
+    let recorded: Vec<GenerationRow> = read_sound_rows(&root.join(names::GENERATIONS))?;
+    // The ordinary loop repairs damaged tables by beginning anew, which needs the scripts.
+    let can_begin_anew = campaign.can_repeat_next()?;
+    let unrepairable = |name: &str| {
+        let why = "it lacks what the rest of the run has, and the run's format keeps too few scripts to make that again; \
+                   restore the file, or begin a new run with --known";
+        CampaignError::from(RecordError::damaged(&root.join(name), why))
+    };
+    if let Ok(Some(checkpoint)) = Checkpoint::read(&root.join(names::CHECKPOINT)) {
+        match restore::state(&checkpoint, &campaign.setup, &mut campaign.recorder) {
             Ok(state) => campaign.state = state,
             Err(CampaignError::Checkpoint(_)) => {}
             Err(error) => return Err(error),
         }
     }
-    let mut rows: Vec<EvaluationRow> = read_rows(&root.join(names::EVALUATIONS))?;
-    let is_over = read_summary(&root).ok().flatten().is_some_and(|summary| summary.evaluations == rows.len() as u64);
-    let first = campaign.state.next_generation();
+    let (first, all) = (campaign.state.next_generation(), rows.len());
     rows.retain(|row| row.generation >= first);
-    let recorded: Vec<GenerationRow> = read_rows(&root.join(names::GENERATIONS))?;
-    let last = rows.iter().map(|row| row.generation).chain(recorded.last().map(|row| row.generation)).max();
-    let Some(last) = last.filter(|last| *last >= first) else { return Ok(campaign.recorder.into_directory()) };
-    // Without checkpoint and population, only breeding again can tell who is alive.
-    let survivors = if is_over { Some(Survivors::read(&root, &campaign.setup)?) } else { None };
-    let may_close = survivors.is_some() || last == first;
-    if may_close && let Some(generations) = campaign.evaluations(&rows, survivors.as_ref())? {
-        for generation in first..=last {
-            let has_row = recorded.iter().any(|row| row.generation == generation);
-            let of_it = generations.iter().filter(|(_, row)| row.generation == generation).cloned();
-            campaign.close(of_it.unzip(), survivors.as_ref(), has_row)?;
-        }
-        campaign.recorder.checkpoint(&restore::checkpoint(&campaign.state))?;
+    let ended = campaign.recorder.log().last_generation().map_or(0, |last| last + 1).max(first);
+    let last = rows.last().map(|row| row.generation).max(recorded.last().map(|row| row.generation));
+    let is_cut =
+        ((all - rows.len()) as u64) < campaign.state.totals.evaluations || last.map_or(0, |last| last + 1) < ended;
+    if is_cut || (recorded.len() as u32) < first {
+        let table = if is_cut { names::EVALUATIONS } else { names::GENERATIONS };
+        return if can_begin_anew { Ok(campaign.recorder.into_directory()) } else { Err(unrepairable(table)) };
     }
+    let Some(last) = last.filter(|last| *last >= first) else { return Ok(campaign.recorder.into_directory()) };
+    campaign.take_in_lessons()?;
+    let may_repeat =
+        matches!(setup.source, Source::Solvers { .. }) && (last == first || campaign.recorder.scripts().has(first));
+    if may_repeat && campaign.can_repeat_next()? {
+        return Ok(campaign.recorder.into_directory());
+    }
+    let stored = Stored::read(&root, &campaign, all)?;
+    let Some(evaluations) = campaign.evaluations(&rows, &stored)? else {
+        // With a checkpoint, no more than the unfinished generation is at stake.
+        let is_safe = last == first || can_begin_anew;
+        return if is_safe { Ok(campaign.recorder.into_directory()) } else { Err(unrepairable("observations/log")) };
+    };
+    if stored.survivors.is_none() {
+        setup.monitor.note(&format!(
+            "the run's format keeps only some of its scripts: generation {last} ends as it is recorded, and the best of the \
+             scripts that were kept go on"
+        ));
+    }
+    version::mark_migrated(&root)?;
+    for generation in first..=last {
+        let has_row = recorded.iter().any(|row| row.generation == generation);
+        let of_it = evaluations.iter().filter(|(_, row)| row.generation == generation).cloned();
+        if generation > first {
+            campaign.take_in_lessons()?;
+        }
+        campaign.close(of_it.unzip(), &stored, has_row)?;
+    }
+    campaign.recorder.checkpoint(&restore::checkpoint(&campaign.state))?;
     Ok(campaign.recorder.into_directory())
 }
 
-impl Survivors {
-    fn read(root: &Path, setup: &Setup<'_>) -> Result<Self, RecordError> {
-        let mut scripts = BTreeMap::new();
-        for (id, path) in read_population(root)? {
-            let text = fs::read_to_string(&path).map_err(RecordError::read(&path))?;
-            let script = parse(&text, names::POPULATION, &ParseOptions { dialect: Some(setup.dialect) });
-            scripts.insert(id, script.map_err(|error| RecordError::damaged(&path, error))?.compacted());
-        }
-        Ok(Survivors { scripts, front: read_rows(&root.join(names::FRONT))? })
-    }
-}
-
 impl Campaign<'_> {
-    /// The evaluations of these rows; who did not survive has an empty script. None if the log has lost one.
+    /// Takes in what the run learned before its next generation.
+    fn take_in_lessons(&mut self) -> Result<(), CampaignError> {
+        let next = self.state.next_generation();
+        let lessons = self.recorder.lessons().iter().filter(|lesson| lesson.generation == next);
+        lessons.cloned().collect::<Vec<_>>().iter().try_for_each(|lesson| self.take_in(lesson))
+    }
+
+    /// Whether the scripts of the next generation are recorded, or are those that are bred today.
+    fn can_repeat_next(&self) -> Result<bool, CampaignError> {
+        let recorded = self.recorder.scripts().generation(self.state.next_generation())?;
+        let individuals = recorded.unwrap_or_else(|| breeding::generation(&self.setup, &self.state));
+        let pairs = individuals.iter().map(|each| (each.id.0, each.fingerprint));
+        Ok(self.recorder.log().agrees(pairs))
+    }
+
+    /// The evaluations of these rows; whose script is not stored has an empty one. None if the log has lost one.
     fn evaluations(
         &self,
         rows: &[EvaluationRow],
-        survivors: Option<&Survivors>,
+        stored: &Stored,
     ) -> Result<Option<Vec<(Known, EvaluationRow)>>, CampaignError> {
         let mut found = Vec::new();
         for row in rows {
-            let script = survivors.and_then(|survivors| survivors.scripts.get(&row.id)).cloned();
-            let Some(individual) = individual(row, script.unwrap_or_default()) else { return Ok(None) };
+            let Some(mut individual) = individual(row) else { return Ok(None) };
             let Some(recorded) = self.recorder.log().find(individual.fingerprint)? else { return Ok(None) };
+            individual.script = stored.scripts.get(&individual.fingerprint).cloned().unwrap_or_default();
             let evaluated = Evaluated::new(Arc::new(individual), recorded.observation, self.setup.config.limit);
             let evaluated = Arc::new(Evaluated { complexity: row.complexity, ..evaluated });
             found.push((Known { evaluated, trace_lines: recorded.trace_lines }, row.clone()));
@@ -92,39 +119,28 @@ impl Campaign<'_> {
         Ok(Some(found))
     }
 
-    /// Ends the next generation with these offspring. Of a run that was killed only the parents have scripts, so they survive.
+    /// Ends the next generation with these offspring.
     fn close(
         &mut self,
         (offspring, rows): (Vec<Known>, Vec<EvaluationRow>),
-        survivors: Option<&Survivors>,
+        stored: &Stored,
         has_row: bool,
     ) -> Result<(), CampaignError> {
         let (config, generation) = (self.setup.config, self.state.next_generation());
-        let lessons = self.recorder.lessons().iter().filter(|lesson| lesson.generation == generation);
-        for lesson in lessons.cloned().collect::<Vec<_>>() {
-            self.take_in(&lesson)?;
-        }
         for known in &offspring {
             self.state.totals.count(&known.evaluated);
             self.state.totals.candidates += u64::from(known.evaluated.valid && known.is_slow(config.limit));
             self.state.next_id = self.state.next_id.max(known.id() + 1);
         }
         self.pay_for(&offspring);
-        let parents = self.state.population.len();
+        let size = self.state.population.len().max(config.population as usize);
         let contenders = self.score(offspring);
-        let survives = |index: &usize| match survivors {
-            Some(survivors) => survivors.scripts.contains_key(&contenders[*index].known.id()),
-            None => *index < parents,
-        };
-        let objectives: Vec<Objectives> =
-            contenders.iter().map(|each| self.state.objectives(&each.known, each.coverage_score, config)).collect();
-        let mut ranked = ranked(&objectives, &(0..contenders.len()).filter(survives).collect::<Vec<_>>());
+        let mut ranked = self.survival(&contenders, stored, size);
         let fronts = ranked.iter().map(|each| each.rank + 1).max().unwrap_or(0);
         for (contender, ranked) in contenders.iter().zip(&mut ranked) {
             let id = contender.known.id();
-            let on_front = survivors.and_then(|survivors| survivors.front.iter().find(|row| row.id == id));
             let in_row = || rows.iter().find(|row| row.id == id)?.crowding;
-            ranked.crowding = on_front.map_or_else(in_row, |row| row.crowding);
+            ranked.crowding = stored.front.iter().find(|row| row.id == id).map_or_else(in_row, |row| row.crowding);
         }
         let alive = contenders.into_iter().zip(&ranked).filter(|(_, ranked)| ranked.survives);
         self.state.population = alive.map(|(contender, ranked)| contender.member(ranked)).collect();
@@ -133,10 +149,28 @@ impl Campaign<'_> {
         self.state.note_mean_t_score(row.mean_t_score, generation);
         Ok(self.recorder.close_generation(generation, rows.len(), (!has_row).then_some(&row))?)
     }
+
+    /// Who survives: those that the run left as its population, else the `size` best whose scripts are stored.
+    fn survival(&self, contenders: &[Contender], stored: &Stored, size: usize) -> Vec<Ranked> {
+        let point = |each: &Contender| self.state.objectives(&each.known, each.coverage_score, self.setup.config);
+        let objectives: Vec<Objectives> = contenders.iter().map(point).collect();
+        let mut ranked = ranked(&objectives, &[]);
+        let may_survive = |index: &usize| {
+            let individual = &contenders[*index].known.evaluated.individual;
+            stored.scripts.contains_key(&individual.fingerprint)
+                && stored.survivors.as_ref().is_none_or(|ids| ids.contains(&individual.id.0))
+        };
+        let mut best: Vec<usize> = (0..contenders.len()).filter(may_survive).collect();
+        best.sort_by_key(|&index| ranked[index].rank);
+        for index in best.into_iter().take(if stored.survivors.is_some() { usize::MAX } else { size }) {
+            ranked[index].survives = true;
+        }
+        ranked
+    }
 }
 
-/// The individual of a row; none if the row is damaged.
-fn individual(row: &EvaluationRow, script: Script) -> Option<Individual> {
+/// The individual of a row, without its script; none if the row is damaged.
+fn individual(row: &EvaluationRow) -> Option<Individual> {
     let origins = [
         Origin::Seed(row.seed_file.clone()),
         Origin::Generated,
@@ -148,7 +182,7 @@ fn individual(row: &EvaluationRow, script: Script) -> Option<Individual> {
         id: IndividualId(row.id),
         generation: row.generation,
         slot: row.slot,
-        script,
+        script: Script::new(),
         origin: origins.into_iter().find(|origin| origin.label() == row.origin)?,
         operator: row.operator.clone(),
         parents: row.parents.split_whitespace().map(|id| id.parse().ok().map(IndividualId)).collect::<Option<_>>()?,

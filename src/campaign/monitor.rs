@@ -70,7 +70,7 @@ pub trait Monitor: Sync {
     /// A defect was found that is not like another; its script begins with this assertion.
     fn defect(&self, _assertion: &str) {}
     /// Something that the user has to know.
-    fn note(&self, text: &str);
+    fn note(&self, _text: &str) {}
 }
 
 /// Nobody watches.
@@ -82,5 +82,4 @@ impl Monitor for Quiet {
     fn evaluated(&self, _: &Evaluated, _: &Progress) {}
     fn generation(&self, _: &GenerationRow, _: &Progress) {}
     fn confirmation(&self, _: u32, _: Option<&str>) {}
-    fn note(&self, _: &str) {}
 }

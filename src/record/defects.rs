@@ -159,6 +159,20 @@ impl DefectStore {
         fs::read_to_string(&path).map_err(RecordError::read(&path))
     }
 
+    /// The runs of a confirmation that was begun.
+    ///
+    /// # Errors
+    /// [`RecordError::Read`].
+    pub fn known_runs(&self, number: u32) -> Result<Vec<RunRow>, RecordError> {
+        Ok(read_confirmation(&self.path(number))?.map(|(_, runs)| runs).unwrap_or_default())
+    }
+
+    /// The list of the runs of a confirmation of this suspicion's script as it was found, beginning with those `known`.
+    pub(super) fn run_list(&self, number: u32, known: &[RunRow]) -> Result<RunList, RecordError> {
+        self.begin_confirmation(number, &self.instance(number)?)?;
+        RunList::beginning_with(known, self.path(number).join(CONFIRMATION))
+    }
+
     /// Begins, or goes on with, the confirmation of a script of this suspicion: the runs of just this script that need not be
     /// made again, and the list to which each is added when it ends.
     pub(super) fn begin_confirmation(&self, number: u32, script: &str) -> Result<(Vec<RunRow>, RunList), RecordError> {

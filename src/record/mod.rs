@@ -40,6 +40,7 @@ pub use file::{can_write, write_atomically};
 pub use journal::{Journal, TOLD};
 pub use lessons::{Lesson, read_lessons};
 pub use log::{Damage, ObservationLog, Recorded, Similarities, StoppedWithin};
+pub(crate) use reader::read_sound_rows;
 pub use reader::{
     DefectRun, RecordedDefect, read_defects, read_json, read_last_row, read_members, read_population, read_rows,
     read_summary,

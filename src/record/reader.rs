@@ -21,13 +21,21 @@ use super::table::Row;
 /// # Errors
 /// [`RecordError::Read`]; [`RecordError::Damaged`] if a whole row is not of this type.
 pub fn read_rows<R: Row + DeserializeOwned>(path: &Path) -> Result<Vec<R>, RecordError> {
-    let content = match fs::read(path) {
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(Vec::new()),
+    rows(path)?.map(|row| row.map_err(|error| RecordError::damaged(path, error))).collect()
+}
+
+/// The rows of a table before the first one that is damaged: those that a resumed run keeps.
+pub(crate) fn read_sound_rows<R: Row + DeserializeOwned>(path: &Path) -> Result<Vec<R>, RecordError> {
+    Ok(rows(path)?.map_while(Result::ok).collect())
+}
+
+fn rows<R: DeserializeOwned>(path: &Path) -> Result<impl Iterator<Item = csv::Result<R>>, RecordError> {
+    let mut content = match fs::read(path) {
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Vec::new(),
         content => content.map_err(RecordError::read(path))?,
     };
-    let whole = content.iter().rposition(|byte| *byte == b'\n').map_or(0, |newline| newline + 1);
-    let mut reader = csv::ReaderBuilder::new().flexible(true).from_reader(&content[..whole]);
-    reader.deserialize().map(|row| row.map_err(|error| RecordError::damaged(path, error))).collect()
+    content.truncate(content.iter().rposition(|byte| *byte == b'\n').map_or(0, |newline| newline + 1));
+    Ok(csv::ReaderBuilder::new().flexible(true).from_reader(std::io::Cursor::new(content)).into_deserialize())
 }
 
 /// Bytes at the end of a table in which its last whole row is looked for: far above the longest row of numbers.

@@ -311,6 +311,14 @@ impl Recorder {
         self.defects.begin_confirmation(number, script)
     }
 
+    /// Opens the list of the runs that confirm a suspicion's script as it was found.
+    ///
+    /// # Errors
+    /// [`RecordError::Read`], [`RecordError::Write`].
+    pub fn confirmation(&self, number: u32, known: &[RunRow]) -> Result<RunList, RecordError> {
+        self.defects.run_list(number, known)
+    }
+
     /// Records how a confirmation ended.
     ///
     /// # Errors

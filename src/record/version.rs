@@ -5,11 +5,15 @@
 use std::io;
 use std::path::Path;
 
+use super::directory::names;
 use super::error::RecordError;
 use super::file::write_atomically;
+use super::scripts::ScriptLog;
 
 /// The file that holds the number.
 pub(crate) const FILE: &str = "format";
+/// The file within `observations/` that marks a migrated run.
+const MIGRATED: &str = "migrated";
 /// The format that this program writes. `docs/releases.md` lists all.
 const CURRENT: u32 = 3;
 
@@ -29,9 +33,22 @@ pub(crate) fn check(folder: &Path) -> Result<(), RecordError> {
     }
 }
 
-/// Whether a folder is of format 1 or 2.
-pub(crate) fn is_unversioned(folder: &Path) -> bool {
-    !folder.join(FILE).is_file()
+/// Whether a run has generations whose scripts it did not record: it began in format 1 or 2.
+pub(crate) fn lacks_scripts(run: &Path) -> Result<bool, RecordError> {
+    Ok(is_migrated(run) || ScriptLog::read(run)?.is_none_or(|scripts| !scripts.has(0)))
+}
+
+/// Whether a generation of a run was ended without selection, which no replay can repeat.
+pub(crate) fn is_migrated(run: &Path) -> bool {
+    run.join(names::OBSERVATIONS).join(MIGRATED).is_file()
+}
+
+/// Records that.
+///
+/// # Errors
+/// [`RecordError::Write`].
+pub(crate) fn mark_migrated(run: &Path) -> Result<(), RecordError> {
+    write_atomically(&run.join(names::OBSERVATIONS).join(MIGRATED), b"")
 }
 
 /// Marks a folder in which this program is about to write.
@@ -53,10 +70,10 @@ pub(crate) fn is_own(name: &std::ffi::OsStr) -> bool {
 
 /// The number. A user's folder of scripts may have a file of this name, so one that does not name this program says nothing.
 fn read(folder: &Path) -> Result<Option<u32>, RecordError> {
-    if is_unversioned(folder) {
+    let path = folder.join(FILE);
+    if !path.is_file() {
         return Ok(None);
     }
-    let path = folder.join(FILE);
     let bytes = std::fs::read(&path).map_err(RecordError::read(&path))?;
     let text = String::from_utf8_lossy(&bytes);
     let mut words = text.trim_start_matches('\u{feff}').split_whitespace();
@@ -77,7 +94,7 @@ mod tests {
     fn only_a_newer_or_damaged_version_is_refused() {
         let folder = tempfile::tempdir().expect("a folder");
         let (folder, file) = (folder.path(), folder.path().join(FILE));
-        assert!(check(folder).is_ok() && is_unversioned(folder));
+        assert!(check(folder).is_ok());
         stamp(folder).expect("writable");
         assert_eq!(std::fs::read_to_string(&file).expect("the file"), "mulstringfuzz 3\n");
         let refusal = |text: &str| {

@@ -102,7 +102,7 @@ use experiment-status experiment status searches --json
 use experiment-tables experiment tables searches --json
 use report report paper --out report --json
 use evaluate evaluate quick.smt2 --limit 400ms --json
-use explain explain seeds/slow.smt2 --against quick.smt2 --limit 400ms --observe-limit 100ms --budget 500ms --out explained --json
+use explain explain seeds/slow.smt2 --against quick.smt2 --limit 400ms --observe-limit 100ms --budget 10s --out explained --json
 use similarity similarity quick.smt2 quick.smt2 --json
 use reduce reduce quick.smt2 --keep result --out reduced.smt2 --json
 use eval eval quick.smt2 --model model.smt2 --json

@@ -164,7 +164,7 @@ pub(crate) fn resume(
     let ground = Ground { config: &config, lines: &lines, seeds: &seeds, jobs, reserve, interrupt, console };
     ground.setup(bench.source(&config), |setup| {
         let directory =
-            if version::is_unversioned(root) { migrate(setup, directory).map_err(cause)? } else { directory };
+            if version::lacks_scripts(root)? { migrate(setup, directory).map_err(cause)? } else { directory };
         let (recorder, checkpoint) = Recorder::resume(directory, &config)?;
         recorder.notes().iter().for_each(|note| console.warn(note));
         let checkpoint = checkpoint.unwrap_or_else(|error| {
@@ -207,9 +207,13 @@ pub(crate) fn replay(
         Ground { config: &config, lines: &lines, seeds: &seeds, jobs, reserve: Reserve::default(), interrupt, console };
     ground.setup(Source::Replay(&log), |setup| {
         let recorder = Recorder::create(directory, &config, &environment, &lines, &texts)?;
+        if version::is_migrated(root) {
+            drop(recorder);
+            return old_replay::take_over(setup, &log, out);
+        }
         match Campaign::new(setup, recorder).run() {
             Err(CampaignError::Record(RecordError::NotRecorded { .. } | RecordError::NoSimilarity { .. }))
-                if old_replay::lacks_scripts(root)? =>
+                if version::lacks_scripts(root)? =>
             {
                 old_replay::take_over(setup, &log, out)
             }

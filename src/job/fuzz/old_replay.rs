@@ -10,14 +10,8 @@ use crate::campaign::{Campaign, Report, Setup, Source, StopReason, migrate};
 use crate::evaluate::runtime;
 use crate::record::format::{Aftermath, EvaluationRow, Summary};
 use crate::record::{
-    OBSERVATION_LOG, ObservationLog, RecordError, Recorder, RunDirectory, ScriptLog, copy_search, names, read_rows,
-    read_summary,
+    OBSERVATION_LOG, ObservationLog, RecordError, Recorder, RunDirectory, copy_search, names, read_rows, read_summary,
 };
-
-/// Whether the run in `root` began without recording its scripts.
-pub(super) fn lacks_scripts(root: &Path) -> Result<bool, RecordError> {
-    Ok(ScriptLog::read(root)?.is_none_or(|scripts| !scripts.has(0)))
-}
 
 /// Makes `out`, in which the replay has begun, the run that `log` belongs to.
 ///
@@ -40,7 +34,6 @@ pub(super) fn take_over(setup: Setup<'_>, log: &ObservationLog, out: &Path) -> a
     ));
     let directory = RunDirectory::open(out)?;
     copy_search(&root, &directory)?;
-    let directory = migrate(setup, directory).map_err(cause)?;
     let reason = StopReason::Replayed;
     if let Some(summary) = read_summary(out)?.filter(|summary| summary.evaluations == rows.len() as u64) {
         let summary = Summary {
@@ -54,6 +47,7 @@ pub(super) fn take_over(setup: Setup<'_>, log: &ObservationLog, out: &Path) -> a
         return Ok(Report { reason, summary });
     }
     // The run was killed before it wrote its results.
+    let directory = migrate(setup, directory).map_err(cause)?;
     let log = ObservationLog::read(&out.join(names::OBSERVATIONS).join(OBSERVATION_LOG))?;
     let (recorder, checkpoint) = Recorder::resume(directory, setup.config)?;
     let campaign = Campaign::resumed(Setup { source: Source::Replay(&log), ..setup }, recorder, checkpoint?.as_ref());

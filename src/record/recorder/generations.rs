@@ -78,6 +78,8 @@ impl Recorder {
         row: Option<&GenerationRow>,
     ) -> Result<(), RecordError> {
         self.log.append_generation(generation, evaluations as u32, &Similarities::new(), self.log.spent())?;
-        row.map_or(Ok(()), |row| self.generations.append(row))
+        let Some(row) = row else { return Ok(()) };
+        self.generations.keep_while(|_| true)?;
+        self.generations.append(row)
     }
 }

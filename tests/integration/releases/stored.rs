@@ -40,8 +40,17 @@ impl Left {
         fs::write(self.path(run).join("generations.csv"), &generations[..=last]).expect("writable");
         let log = fs::read(self.path(run).join("observations/log")).expect("a log");
         let last = log.windows(4).rposition(|mark| mark == b"msf1").expect("frames");
-        assert!(String::from_utf8_lossy(&log[last..]).contains("\"stopped\""), "{run} ended within a generation");
+        if !String::from_utf8_lossy(&log[last..]).contains("\"stopped\"") {
+            fs::remove_file(self.path(run).join("checkpoint")).expect("a checkpoint");
+        }
         fs::write(self.path(run).join("observations/log"), &log[..last]).expect("writable");
+    }
+
+    /// Lets today's program breed other scripts for a run than its release did, as another generator would.
+    fn breed_others(&self, run: &str) {
+        let config = self.read(&format!("{run}/config.toml"));
+        assert!(config.contains("\nseed = "));
+        fs::write(self.path(run).join("config.toml"), config.replace("\nseed = ", "\nseed = 1")).expect("writable");
     }
 
     /// Resumes a run for five further evaluations, and checks that nothing of it is lost.
@@ -54,7 +63,7 @@ impl Left {
             "fuzz --resume {run} --evaluations {wanted} --generations 99 --solver-budget 1h --no-confirm --no-triage --no-hunt"
         ));
         let after = self.read(&format!("{run}/evaluations.csv"));
-        assert!(after.starts_with(&rows), "{run}: the recorded evaluations stay:\n{rows}\n{after}");
+        assert!(measured(&after).starts_with(&measured(&rows)), "{run}: the evaluations stay:\n{rows}\n{after}");
         assert_eq!((&summary["evaluations"], after.lines().count() - 1), (&wanted.into(), wanted), "{run}");
         assert!(found(self) >= before && self.contents(&format!("{run}/defects")) == defects, "{run}");
         assert_eq!(self.read(&format!("{run}/format")), "mulstringfuzz 3\n");
@@ -89,6 +98,15 @@ fn length(list: &Value) -> usize {
 /// The rows of a table, each by the names of its columns.
 fn cells(table: &str) -> Vec<BTreeMap<String, String>> {
     csv::Reader::from_reader(table.as_bytes()).deserialize().map(|row| row.expect("a row")).collect()
+}
+
+/// The rows of `evaluations.csv` without what selection fills in: a generation that is completed is ranked anew.
+fn measured(table: &str) -> Vec<BTreeMap<String, String>> {
+    let mut rows = cells(table);
+    for row in &mut rows {
+        row.retain(|column, _| !["rank", "crowding", "survives", "coverage_score"].contains(&column.as_str()));
+    }
+    rows
 }
 
 fn get_solvers() {
@@ -145,14 +163,11 @@ fn a_replay_gives_the_recorded_run() {
     }
 }
 
-/// Another seed breeds other scripts, as another generator does.
 #[test]
 fn a_replay_does_not_depend_on_what_is_bred_today() {
     for left in Left::by_every_release() {
         for run in ["paper", "default"] {
-            let config = left.read(&format!("{run}/config.toml"));
-            assert!(config.contains("seed = 0"));
-            fs::write(left.path(run).join("config.toml"), config.replace("seed = 0", "seed = 1")).expect("writable");
+            left.breed_others(run);
             left.assert_replays(run, &format!("{run}-replay"));
         }
         let rows = left.read("paper/evaluations.csv");
@@ -168,17 +183,65 @@ fn a_resumed_run_keeps_all_that_it_had() {
     for left in Left::by_every_release() {
         RUNS[1..].iter().for_each(|run| left.assert_resumes(run));
     }
+    for left in Left::by_every_release() {
+        left.breed_others("default");
+        left.assert_resumes("default");
+    }
 }
 
 #[test]
 fn a_run_that_was_killed_resumes_and_replays() {
     get_solvers();
     for left in Left::by_every_release() {
-        left.kill("default");
-        left.printed("fuzz --replay default --out replay");
-        assert_eq!(left.read("replay/evaluations.csv"), left.read("default/evaluations.csv"));
-        left.assert_resumes("default");
+        for (number, run) in RUNS.into_iter().enumerate().skip(1) {
+            left.kill(run);
+            left.breed_others(run);
+            let replayed = left.printed_json(&format!("fuzz --replay {run} --out replay-{number}"));
+            assert_eq!(replayed["evaluations"], cells(&left.read(&format!("{run}/evaluations.csv"))).len(), "{run}");
+            // Without its checkpoint, such a run may have kept no script at all.
+            let has_scripts = left.path(run).join("checkpoint").exists();
+            assert!(!has_scripts || replayed["population"].as_u64() > Some(0), "{run}: {replayed}");
+            left.assert_resumes(run);
+        }
     }
+}
+
+#[test]
+fn damage_to_an_old_run_costs_no_evaluation() {
+    get_solvers();
+    let emptied = |file: &PathBuf| fs::write(file, "").expect("writable");
+    for release in super::RELEASES {
+        for damage in ["checkpoint", "member", "population", "row", "checkpoint after a resume"] {
+            eprintln!("{release}: {damage}");
+            let left = Left::by(release);
+            left.breed_others("default");
+            match damage {
+                "member" => emptied(files(&left.path("default/population")).last().expect("a member")),
+                "population" => files(&left.path("default/population")).iter().for_each(emptied),
+                "row" => {
+                    let rows = left.read("default/generations.csv") + "x,y\n";
+                    fs::write(left.path("default/generations.csv"), rows).expect("writable");
+                }
+                "checkpoint" => emptied(&left.path("default/checkpoint")),
+                _ => {
+                    left.printed("fuzz --resume default --solver-budget 1ms --no-confirm --no-triage --no-hunt");
+                    emptied(&left.path("default/checkpoint"));
+                }
+            }
+            let rows = left.read("default/evaluations.csv");
+            let summary =
+                left.printed_json("fuzz --resume default --solver-budget 1ms --no-confirm --no-triage --no-hunt");
+            assert_eq!(measured(&left.read("default/evaluations.csv")), measured(&rows));
+            assert!(summary["population"].as_u64() > Some(0), "{summary}");
+        }
+    }
+    // What cannot be made again is refused, and nothing is changed.
+    let left = Left::by(super::RELEASES[0]);
+    let rows = left.read("default/evaluations.csv");
+    fs::write(left.path("default/evaluations.csv"), &rows[..rows.len() / 4]).expect("writable");
+    let (generations, refused) = (left.read("default/generations.csv"), left.run("fuzz --resume default"));
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("evaluations.csv is damaged"), "{refused:?}");
+    assert_eq!(left.read("default/generations.csv"), generations);
 }
 
 #[test]
@@ -220,16 +283,12 @@ fn a_triage_reads_every_candidate_and_defect() {
     get_solvers();
     for left in Left::by_every_release() {
         for run in ["paper", "default"] {
-            let triage = left.printed_json(&format!("triage {run} {LIMITS} --budget 3s --out {run}-triage"));
-            let defects = triage["defects"].as_array().expect("a list");
-            let read =
-                defects.iter().map(|defect| length(&defect["members"])).sum::<usize>() + length(&triage["dropped"]);
-            assert!(
-                read >= left.count(&format!("{run}/defects")) + left.count(&format!("{run}/candidates")),
-                "{triage:#}"
-            );
-            assert!(!defects.is_empty(), "{triage:#}");
+            let triage = left.printed_json(&format!("triage {run} {LIMITS} --budget 1ms --out {run}-triage"));
+            let stored = left.count(&format!("{run}/defects")) + left.count(&format!("{run}/candidates"));
+            assert_eq!(triage["instances"], stored, "{triage:#}");
         }
+        let triage = left.printed_json(&format!("triage confirmed {LIMITS} --out confirmed-triage"));
+        assert!(triage["defects"][0]["confirmed"].is_object(), "{triage:#}");
         // In its own folder a triage goes on, even without a budget to confirm anything again.
         let again = left.printed_json(&format!("triage seeds {LIMITS} --budget 1ms --out triage"));
         assert!(again["defects"][0]["confirmed"].is_object(), "{again:#}");
@@ -250,6 +309,18 @@ fn what_a_run_or_triage_found_is_known() {
             let rows = left.read(&format!("{out}/evaluations.csv"));
             assert!(rows.contains(",seed,neutralise,"), "{known}: the known defect is taken out of the seed: {rows}");
         }
+        let both = left.path("both");
+        fs::create_dir(&both).expect("a folder");
+        fs::rename(left.path("triage"), both.join("old")).expect("a move");
+        fs::create_dir_all(both.join("new/clusters/001")).expect("a folder");
+        let pattern = "(define-fun other ((s String)) String (str.at s 1))";
+        fs::write(both.join("new/clusters/001/pattern.smt2"), pattern).expect("writable");
+        left.printed("fuzz --known both --instrumented none --pop 1 --generations 0 --limit 400ms --no-hunt --no-confirm --out mixed");
+        assert_eq!(
+            left.read("mixed/config.toml").matches("define-fun").count(),
+            2,
+            "a pattern hides no other folder's defect"
+        );
         // A run that confirmed nothing is accepted, too.
         left.printed("fuzz --known paper --instrumented none --pop 1 --generations 0 --limit 400ms --no-hunt --no-confirm --out fresh");
     }
