@@ -8,7 +8,8 @@ cargo fmt --all --check
 cargo clippy --locked --workspace --all-targets -- -D warnings
 RUSTDOCFLAGS="-D warnings" cargo doc --locked --no-deps --document-private-items
 
-PATH=$(dirname "$(scripts/tool.sh cargo-deny)"):$PATH
+deny=$(scripts/tool.sh cargo-deny)
+PATH=$(dirname "$deny"):$PATH
 cargo deny --locked --workspace --log-level error check licenses bans sources
 if timeout 120 cargo deny --log-level off fetch db 2>/dev/null; then
     cargo deny --locked --workspace --log-level error check --disable-fetch advisories

@@ -48,22 +48,22 @@ for option in "$@"; do
     esac
 done
 
-complete=true
-if ! command -v cargo >/dev/null; then
+if [ ${#missing[@]} != 0 ]; then
+    if ! command -v apt-get >/dev/null; then
+        echo "requirements.sh: install what Debian calls: ${missing[*]}" >&2
+    elif [ "$(id -u)" != 0 ]; then
+        echo "requirements.sh: packages are missing. Install them, then start again:" >&2
+        echo "  sudo sh -c 'apt-get update && apt-get install --no-install-recommends ${missing[*]}'" >&2
+    else
+        echo "requirements.sh: installing ${missing[*]}" >&2
+        apt-get update -qq
+        DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}"
+        missing=()
+    fi
+fi
+# Under sudo, the user's own Rust is not on the PATH.
+if [ -z "${SUDO_USER:-}" ] && ! command -v cargo >/dev/null; then
     echo "requirements.sh: Rust is missing: install it with rustup (https://rustup.rs)" >&2
-    complete=false
-fi
-if [ ${#missing[@]} = 0 ]; then
-    $complete || exit 3
-elif ! command -v apt-get >/dev/null; then
-    echo "requirements.sh: install what Debian calls: ${missing[*]}" >&2
     exit 3
-elif [ "$(id -u)" != 0 ] || ! $complete; then
-    echo "requirements.sh: packages are missing. Install them, then start again:" >&2
-    echo "  sudo sh -c 'apt-get update && apt-get install --no-install-recommends ${missing[*]}'" >&2
-    exit 3
-else
-    echo "requirements.sh: installing ${missing[*]}" >&2
-    apt-get update -qq
-    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}"
 fi
+[ ${#missing[@]} = 0 ] || exit 3

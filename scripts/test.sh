@@ -24,7 +24,7 @@ if [ -z "${MULSTRINGFUZZ_TEST_GCC:-}" ]; then
     other=g++-15
     [[ $(g++ -dumpversion) != 15* ]] || other=g++-13
     if ! MULSTRINGFUZZ_TEST_GCC=$(scripts/tool.sh "$other"); then
-        echo "test.sh: without $other or micromamba, coverage is checked only with the GCCs of this machine" >&2
+        skipped="test.sh: coverage was NOT checked with $other: install it or micromamba, or set MULSTRINGFUZZ_TEST_GCC"
     fi
     export MULSTRINGFUZZ_TEST_GCC
 fi
@@ -46,3 +46,4 @@ fi
 if [ "$profile" = default ] && [ $# = 0 ]; then
     scripts/fuzz.sh --ci
 fi
+[ -z "${skipped:-}" ] || echo "$skipped" >&2

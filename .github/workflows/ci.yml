@@ -24,5 +24,5 @@ jobs:
         with:
           path: target
           key: target-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml') }}
-      - run: sudo env "PATH=$PATH" scripts/requirements.sh --tests --lints
+      - run: sudo scripts/requirements.sh --tests --lints
       - run: .ci/run

@@ -18,6 +18,6 @@ jobs:
         with:
           fetch-depth: 0
       - uses: mamba-org/setup-micromamba@v2
-      - run: sudo env "PATH=$PATH" scripts/requirements.sh --tests
+      - run: sudo scripts/requirements.sh --tests
       - run: rustup component add llvm-tools
       - run: scripts/long-checks.sh

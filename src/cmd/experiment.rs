@@ -56,6 +56,9 @@ pub enum Action {
 /// Where experiments are, unless --out says otherwise.
 const HOME: &str = "runs";
 
+/// The scale of a night on one machine.
+const DEFAULT_SCALE: &str = "workstation";
+
 /// Which experiment is meant.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Which {
@@ -63,7 +66,7 @@ pub struct Which {
     #[arg(value_name = "SPEC", help = spec_help())]
     pub spec: Option<PathBuf>,
     /// Its scale, one of those in the specification
-    #[arg(long, value_name = "SCALE", default_value = "workstation")]
+    #[arg(long, value_name = "SCALE", default_value = DEFAULT_SCALE)]
     pub scale: String,
     /// Its folder [default: runs/NAME-SCALE]
     #[arg(long, short, value_name = "DIR")]
@@ -102,8 +105,18 @@ impl Which {
         let root = match (&self.out, &self.spec) {
             (Some(out), _) => out.clone(),
             (None, Some(spec)) if is_folder(spec) => spec.clone(),
-            (None, Some(spec)) => default_folder(spec, &self.scale),
-            (None, None) => latest()?,
+            (None, Some(spec)) => {
+                let usual = default_folder(spec, &self.scale);
+                let at_another_scale = || latest(|folder| default_folder(spec, &folder.plan().scale) == folder.root());
+                let is_unsaid = self.scale == DEFAULT_SCALE && !usual.exists();
+                is_unsaid.then(at_another_scale).flatten().unwrap_or(usual)
+            }
+            (None, None) => latest(|_| true).with_context(|| {
+                let names = built_in::names().join(", ");
+                format!(
+                    "there is no experiment in runs/; name its specification or its folder, or a built-in one: {names}"
+                )
+            })?,
         };
         Ok(ExperimentFolder::open(&root)?)
     }
@@ -115,19 +128,20 @@ fn default_folder(spec: &Path, scale: &str) -> PathBuf {
     Path::new(HOME).join(format!("{name}-{scale}"))
 }
 
-/// The experiment in `runs/` whose plan was written last.
-fn latest() -> anyhow::Result<PathBuf> {
+/// Of the experiments in `runs/` that may be meant, the one whose plan was written last. One that cannot be read may be: opening
+/// it says why.
+fn latest(is_meant: impl Fn(&ExperimentFolder) -> bool) -> Option<PathBuf> {
     let mut found: Option<(SystemTime, PathBuf)> = None;
     for entry in std::fs::read_dir(HOME).into_iter().flatten().flatten() {
         let written = std::fs::metadata(entry.path().join(names::PLAN)).and_then(|plan| plan.modified());
         if let Ok(written) = written
             && found.as_ref().is_none_or(|(latest, _)| written > *latest)
+            && ExperimentFolder::open(&entry.path()).ok().is_none_or(|folder| is_meant(&folder))
         {
             found = Some((written, entry.path()));
         }
     }
-    let (_, root) = found.context("there is no experiment in runs/; name its specification or its folder")?;
-    Ok(root)
+    found.map(|(_, root)| root)
 }
 
 /// Does what `args` ask; results go to `output`.

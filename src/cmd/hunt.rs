@@ -12,6 +12,7 @@ use crate::config::parse_duration;
 use crate::console::say;
 use crate::exit::{SolverUnusable, Status};
 use crate::hunt::choices::{Minimise, StrategyName};
+pub use crate::hunt::parameters::StormParameters as StormArgs;
 use crate::hunt::parameters::{FormulaParameters, MutantParameters, StormParameters};
 use crate::job::hunt::{self as job, HuntRequest};
 use crate::number::positive;

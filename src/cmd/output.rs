@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use nix::sys::stat::fstat;
 
 use crate::exit::{AlreadyReported, NotWritten, Status};
+pub use crate::job::destination::{Destination, OutputError};
 
 /// Standard output, for a verb's result. What a reader that stopped reading misses is no error; any other failure is
 /// remembered, and is what the program ends with.

@@ -23,6 +23,14 @@ pub struct Archive {
 }
 
 impl Archive {
+    /// File, line and maximum of each covered line that `map` has, ascending by file and line.
+    pub fn rows<'a>(&'a self, map: &'a super::CoverageMap) -> impl Iterator<Item = (&'a str, u32, u64)> + 'a {
+        self.iter().filter(|(slot, _)| slot.index() < map.slots()).map(|(slot, maximum)| {
+            let (file, line) = map.location(slot);
+            (file, line, maximum)
+        })
+    }
+
     /// An empty archive. `file_of_slot` gives each slot's file index, as
     /// [`CoverageMap::file_of_slot`](super::CoverageMap::file_of_slot) does.
     pub fn new(file_of_slot: Arc<[u32]>) -> Self {

@@ -86,6 +86,11 @@ impl CounterChannel {
         patiently(|| self.object.as_fd().try_clone_to_owned()).map_err(CoverageError::Channel)
     }
 
+    /// The environment variable for a process in which the descriptor keeps its number.
+    pub fn environment(&self) -> (&'static str, String) {
+        self.environment_for(std::os::fd::AsRawFd::as_raw_fd(&self.object))
+    }
+
     /// The environment variable for a process in which the descriptor has the number `inherited`.
     pub fn environment_for(&self, inherited: RawFd) -> (&'static str, String) {
         (COUNTERS_VARIABLE, inherited.to_string())

@@ -35,7 +35,7 @@ pub enum ExperimentError {
         reason: String,
     },
     /// The spec has no such scale.
-    #[error("the experiment has no scale `{scale}`; it has {scales}")]
+    #[error("the experiment has no scale `{scale}`; it has {scales}: choose one with --scale")]
     NoScale {
         /// The scale that was asked for.
         scale: String,

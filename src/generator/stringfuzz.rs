@@ -23,7 +23,8 @@ pub use random_text::RandomText;
 pub use regex::{LiteralType, Membership, OperatorType, Operators, Regex};
 pub use stringbreak::Stringbreak;
 
-use super::{Generator, InvalidParameters};
+use super::Generator;
+pub use super::InvalidParameters;
 use crate::smtlib::fragment::Fragment;
 
 /// The parameters of a generator of scripts.

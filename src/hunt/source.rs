@@ -63,7 +63,9 @@ pub trait Source: Sync {
     fn seeds(&self) -> usize;
 
     /// The name of a seed.
-    fn name(&self, seed: usize) -> String;
+    fn name(&self, seed: usize) -> String {
+        format!("seed {}", seed + 1)
+    }
 
     /// The instances of a seed in a round; `None` if it gives none. Equal arguments give equal instances.
     ///

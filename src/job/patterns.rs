@@ -1,5 +1,6 @@
 //! The patterns that a user means by a path: those of a file, or those that a triage or a run has learned.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, ensure};
@@ -19,21 +20,20 @@ pub(super) struct KnownAt {
     pub(super) patterns: Vec<Pattern>,
     /// The reduced scripts of confirmed defects without a pattern.
     pub(super) reduced: Vec<PathBuf>,
+    /// Those of them whose run or triage has no pattern at all, as in format 1.
+    unlearned: Vec<PathBuf>,
 }
 
-/// The patterns at these paths, in their order. In a folder without any, as all of format 1 are, each confirmed defect's script
-/// is its pattern.
+/// The patterns at these paths, in their order. Where a run or triage has none, each confirmed script is its own pattern.
 ///
 /// # Errors
 /// As [`known_at`].
 pub(crate) fn patterns_at(paths: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
     let mut all = Vec::new();
     for path in paths {
-        let KnownAt { mut patterns, reduced } = known_at(path)?;
-        if patterns.is_empty() {
-            patterns = whole_scripts(&reduced)?;
-        }
+        let KnownAt { patterns, unlearned, .. } = known_at(path)?;
         all.extend(patterns);
+        all.extend(whole_scripts(&unlearned)?);
     }
     Ok(all)
 }
@@ -44,22 +44,26 @@ pub(crate) fn patterns_at(paths: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
 /// A path that cannot be read, a file that holds no pattern, or a folder that has neither patterns nor results.
 pub(super) fn known_at(path: &Path) -> anyhow::Result<KnownAt> {
     if !path.is_dir() {
-        return Ok(KnownAt { patterns: patterns_in(path)?, reduced: Vec::new() });
+        return Ok(KnownAt { patterns: patterns_in(path)?, ..KnownAt::default() });
     }
+    let files = scripts_at(path)?;
+    // The run or triage of HOME/defects/NNN/FILE.
+    let home = |file: &Path| file.ancestors().nth(3).map(Path::to_owned);
+    let learned: BTreeSet<_> = files.iter().filter(|file| file.ends_with(PATTERN)).map(|file| home(file)).collect();
     let (mut known, mut unreduced) = (KnownAt::default(), Vec::new());
-    for file in scripts_at(path)? {
+    for file in files {
         let has_beside = |name: &str| file.with_file_name(name).is_file();
+        let has_learned = learned.contains(&home(&file));
         if file.ends_with(PATTERN) {
             known.patterns.extend(patterns_in(&file)?);
         } else if file.ends_with(REDUCED) && !has_beside(PATTERN) && is_confirmed(&file) {
+            known.unlearned.extend((!has_learned).then(|| file.clone()));
             known.reduced.push(file);
-        } else if file.ends_with(INSTANCE) && !has_beside(REDUCED) && is_confirmed(&file) {
+        } else if file.ends_with(INSTANCE) && !has_beside(REDUCED) && !has_learned && is_confirmed(&file) {
             unreduced.push(file);
         }
     }
-    if known.patterns.is_empty() && known.reduced.is_empty() {
-        known.patterns = whole_scripts(&unreduced)?;
-    }
+    known.patterns.extend(whole_scripts(&unreduced)?);
     if known.patterns.is_empty() && known.reduced.is_empty() {
         let has_results = [CONFIG, JSON, PLAN].iter().any(|name| path.join(name).is_file());
         ensure!(has_results, "{} has no {PATTERN} in it: no defect's pattern was learned there", path.display());

@@ -16,4 +16,5 @@ pub mod testimony;
 pub mod verification;
 pub mod worth;
 
+pub use evidence as report;
 pub use prover::OracleError;

@@ -6,8 +6,10 @@ use serde::{Deserialize, Serialize};
 
 use super::OracleError;
 use super::model::asking_for_model;
+pub use super::model::questions_only;
 use super::prover::{Form, ModelReply, Prover, Question};
-use super::worth::{ModelVerdict, model_in, verdict};
+pub use super::worth::{ModelVerdict, shown_evidence, worth};
+use super::worth::{model_in, verdict};
 use crate::evaluate::individual::Timed;
 use crate::smtlib::script::Script;
 use crate::solver::answer::Answer;

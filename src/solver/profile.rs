@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-pub use known::{ProfileError, Profiles};
+pub use known::{Pin, ProfileError, Profiles};
 pub use source::{Launcher, Recipe, Source};
 pub use spec::{SolverSpec, SpecError, Version};
 
@@ -59,15 +59,21 @@ pub enum SelfTest {
 impl SelfTest {
     /// A satisfiable script, which declares `x`.
     pub fn satisfiable(self) -> String {
-        self.script("")
+        self.script_with("")
     }
 
     /// An unsatisfiable script.
     pub fn unsatisfiable(self) -> String {
-        self.script("(assert (distinct x x))\n")
+        self.script_with("(assert (distinct x x))\n")
     }
 
-    fn script(self, more: &str) -> String {
+    /// The satisfiable script, as the first release gave it.
+    pub fn script(self) -> &'static str {
+        static SCRIPTS: [std::sync::OnceLock<String>; 4] = [const { std::sync::OnceLock::new() }; 4];
+        SCRIPTS[self as usize].get_or_init(|| self.satisfiable())
+    }
+
+    fn script_with(self, more: &str) -> String {
         let (logic, sort, value) = match self {
             SelfTest::Strings => ("ALL", "String", "\"a\""),
             SelfTest::BitVectors => ("QF_BV", "(_ BitVec 8)", "#x01"),

@@ -14,7 +14,7 @@ use crate::smtlib::term::{Head, LiteralKind, Parts, TermId, Terms};
 use crate::trace::{Trace, similarity};
 
 /// Traces of two reduced forms that are at least as similar as this (Eq. 3, lines without the numbers of ids) are alike.
-const ALIKE: f64 = 0.9;
+pub const SAME_TRACE: f64 = 0.9;
 /// Operators that tell little of what makes a solver slow.
 const GENERIC: [&str; 7] = ["<", "<=", ">", ">=", "+", "-", "*"];
 /// The same of bit-vectors: operators that adapt widths, and comparisons.
@@ -142,7 +142,7 @@ impl Hint {
             return Some(Hint::Operators(shared));
         }
         let alike = one.trace.zip(other.trace).map(|(one, other)| similarity(one, other));
-        alike.filter(|&alike| alike >= ALIKE).map(|alike| Hint::Traces(alike, shared))
+        alike.filter(|&alike| alike >= SAME_TRACE).map(|alike| Hint::Traces(alike, shared))
     }
 }
 

@@ -87,6 +87,20 @@ pub struct Defect {
     pub growth: Option<Known<Growth>>,
 }
 
+/// The list of all defects, `triage.md`, among `raw` instances. `dropped` has names and reasons; `stopped` says of a triage
+/// that was stopped why, and how it goes on.
+pub fn overview(defects: &[Defect], raw: usize, dropped: &[(String, String)], stopped: Option<&str>) -> String {
+    use super::overview::{Dropped, Reason, Triage};
+    let drop = |(instance, why): &(String, String)| Dropped {
+        instance: instance.clone(),
+        reason: Reason::Unfit(why.clone()),
+        confirmed_by_run: false,
+    };
+    let dropped = dropped.iter().map(drop).collect();
+    let list = Triage { instances: raw, defects: defects.to_vec(), dropped, ..Triage::default() }.markdown();
+    stopped.map_or_else(|| list.clone(), |stopped| format!("{list}\n{stopped}\n"))
+}
+
 /// An earlier defect that is probably the same.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Like {

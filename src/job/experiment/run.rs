@@ -1,5 +1,6 @@
 //! Runs what is not finished of an experiment, here or on a cluster, and writes the tables.
 
+use std::collections::BTreeSet;
 use std::io::Write;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
@@ -7,14 +8,16 @@ use std::path::PathBuf;
 use anyhow::Context;
 
 use super::status::time_left;
-use crate::config::absolute;
+use crate::config::{Config, absolute};
 use crate::console::Console;
-use crate::exit::{ChildFailed, Status};
+use crate::exit::{ChildFailed, SolverUnusable, Status};
 use crate::experiment::local::{Failure, Local, Worker};
 use crate::experiment::slurm::{Options, Queue, Slurm, Stage, wait};
 use crate::experiment::tables::{Format, Tables};
-use crate::experiment::{ExperimentFolder, Overview, Phase};
+use crate::experiment::{ExperimentFolder, Overview, Phase, Runs};
 use crate::solver::process::Interrupt;
+use crate::solver::profile::SolverSpec;
+use crate::solver::provision::{Cache, ProvisionError, find, known_profiles};
 
 /// Where runs are made.
 #[derive(Clone, Debug)]
@@ -90,9 +93,32 @@ impl RunRequest {
         console: &Console,
         interrupt: &Interrupt,
     ) -> anyhow::Result<Vec<Failure>> {
+        self.check_solvers(folder)?;
         let cores = || std::thread::available_parallelism().map_or(1, NonZeroUsize::get);
         let local = Local { worker: self.worker()?, jobs: jobs.map_or_else(cores, NonZeroUsize::get) };
         Ok(local.run(folder, interrupt, &mut watch(console))?)
+    }
+
+    /// Names all solvers that the campaigns lack in one command, before each run fails for the first of them.
+    fn check_solvers(&self, folder: &ExperimentFolder) -> anyhow::Result<()> {
+        let plan = folder.plan();
+        let Runs::Campaigns(campaigns) = &plan.runs else { return Ok(()) };
+        let cache = Cache::locate()?;
+        let profiles = known_profiles(self.profiles.as_deref(), &cache)?;
+        let is_missing = |name: &String| {
+            let found = SolverSpec::parse(name).map(|spec| find(&spec, &profiles, &cache));
+            matches!(found, Ok(Err(ProvisionError::NotInstalled { .. })))
+        };
+        let mut missing = BTreeSet::new();
+        for arm in &plan.arms {
+            let Config { target, reference, instrumented, .. } = campaigns.config(arm, plan.seed)?;
+            missing.extend([target, reference].into_iter().chain(instrumented).filter(is_missing));
+        }
+        if missing.is_empty() || Overview::read(folder)?.is_finished() {
+            return Ok(());
+        }
+        let names: Vec<String> = missing.iter().map(|name| format!("\"{name}\"")).collect();
+        Err(SolverUnusable(format!("solvers are not installed; run: mulstringfuzz setup {}", names.join(" "))).into())
     }
 
     /// Writes the tables of what is finished, and says what is not.
@@ -120,6 +146,7 @@ impl RunRequest {
             tracing::info!(tables = %place.display(), "tables written");
         }
         if interrupt.is_set() {
+            console.say("interrupted; the same command goes on");
             return Ok(Status::Interrupted);
         }
         if let Some(Failure { task, reason, code }) = failures.first() {

@@ -44,7 +44,7 @@ impl Beforehand {
     }
 
     fn read(&mut self, path: &Path) -> anyhow::Result<()> {
-        let KnownAt { patterns, reduced } = known_at(path)?;
+        let KnownAt { patterns, reduced, .. } = known_at(path)?;
         self.add(patterns);
         for file in reduced {
             self.shapes.push((shape(&read_script(&file)?.0), file));

@@ -14,7 +14,8 @@ use plotters_backend::{
 };
 
 use super::letters::letters;
-use super::palette::{Ink, Shape, Stroke};
+use super::palette::Ink;
+pub use super::palette::{Shape, Stroke};
 
 /// A place: figure units to the right and downwards.
 pub type Point = (f64, f64);

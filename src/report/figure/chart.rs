@@ -7,7 +7,8 @@ use plotters::prelude::{Color, DrawingArea};
 use plotters::style::TextStyle;
 
 use super::canvas::{Align, Canvas, Drawing, Point, Recorder, STEPS, draw, draw_line, steps};
-use super::letters::{letters, text_width};
+use super::letters::letters;
+pub use super::letters::text_width;
 use super::palette::{Ink, Shape, Stroke};
 use super::scale::Scale;
 

@@ -73,6 +73,11 @@ pub struct Member {
 }
 
 impl Run {
+    /// Whether a folder is a run directory in which something was evaluated.
+    pub fn is_at(root: &Path) -> bool {
+        crate::record::RunDirectory::has_run(root)
+    }
+
     /// Reads a run directory. Another process may still work in it.
     ///
     /// # Errors

@@ -13,15 +13,15 @@ const BUILT_IN: &str = include_str!("../profiles.toml");
 /// The SHA-256 that a download must have.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Pin {
+pub struct Pin {
     /// The package.
-    package: String,
+    pub package: String,
     /// Its version.
-    release: String,
+    pub release: String,
     /// `wheel` or `source`.
-    kind: String,
+    pub kind: String,
     /// The hash, in lower-case hexadecimal.
-    sha256: String,
+    pub sha256: String,
 }
 
 /// A file of profiles.

@@ -60,7 +60,8 @@ impl Compiler {
     }
 }
 
-fn chosen() -> Option<String> {
+/// What `$CXX` says.
+pub(super) fn chosen() -> Option<String> {
     std::env::var(VARIABLE).ok().filter(|name| !name.is_empty())
 }
 

@@ -22,7 +22,7 @@ use serde::{Deserialize, Serialize};
 
 use super::archive::{self, Kind, hash_text};
 use super::c_source::{CSource, RUNTIME};
-use super::compiler::Compiler;
+use super::compiler::{self, Compiler};
 use super::record::{self, Installed};
 use super::requirements::{self, Requirement};
 use super::{Cache, ProvisionError, Setup, Step, pypi, tool};
@@ -68,13 +68,24 @@ impl Generator {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct State {
     recipe: String,
+    /// The first line of its `--version`, which ends with the version.
     compiler: String,
+    #[serde(default)]
+    compiler_path: String,
     package_sha256: String,
     #[serde(default)]
     generator: Generator,
     compiled: bool,
     /// The hash of the runtime that was linked; empty before the first link.
     linked: String,
+}
+
+impl State {
+    /// Whether this compiler can go on with the build. For linking, one of the same major version will do.
+    fn admits(&self, compiler: &Compiler) -> bool {
+        let version = self.compiler.rsplit_once(") ").map_or("", |(_, version)| version);
+        self.compiler == compiler.banner || (self.compiled && version.starts_with(&format!("{}.", compiler.major)))
+    }
 }
 
 /// A build's folders.
@@ -106,20 +117,28 @@ pub(super) fn provide(
     let shares = profile.instrumented.as_ref().is_none_or(|it| it.counters == CounterSource::SharedMemory);
     let wanted = hash_text(&RUNTIME.whole_text());
     let earlier = Build::load(&folder).filter(|build| build.state.recipe == RECIPE);
-    // With the compiler's own runtime there is nothing of ours in it that could be outdated.
-    if let Some(Build { state, .. }) =
-        earlier.as_ref().filter(|build| is_there && (!shares || build.state.linked == wanted))
-    {
-        // A finished build outlives its compiler, unless the user asks for another.
-        if Compiler::chosen(setup.interrupt)?.is_none_or(|chosen| chosen.banner == state.compiler) {
-            return Ok(());
-        }
+    // A build outlives the machine's default compiler, unless the user asks for another.
+    let chosen = Compiler::chosen(setup.interrupt)?;
+    if let (None, Some(name)) = (&chosen, compiler::chosen()) {
+        (setup.progress)(Step::Stage(&format!("CXX={name} is passed over: it is no g++ of GCC 12 to 15")));
     }
-    requirements::check(Requirement::of(&profile.source).iter().copied(), &purpose, setup.interrupt)?;
-    let compiler = requirements::compiler(&purpose, setup.interrupt)?;
-    let mut build = match earlier {
-        Some(build) if build.state.compiler == compiler.banner => build,
-        _ => Build::configure(setup, package, release, &folder, &compiler)?,
+    let earlier = earlier.filter(|build| chosen.as_ref().is_none_or(|chosen| build.state.admits(chosen)));
+    // With the compiler's own runtime there is nothing of ours in it that could be outdated.
+    if is_there && earlier.as_ref().is_some_and(|build| !shares || build.state.linked == wanted) {
+        return Ok(());
+    }
+    let own = match earlier.as_ref().filter(|_| chosen.is_none()) {
+        Some(Build { state, .. }) => {
+            Compiler::named(&state.compiler_path, setup.interrupt)?.filter(|own| state.admits(own))
+        }
+        None => None,
+    };
+    let compiler = own.map_or_else(|| requirements::compiler(&purpose, setup.interrupt), Ok)?;
+    let mut build = if let Some(build) = earlier.filter(|build| build.state.admits(&compiler)) {
+        build
+    } else {
+        requirements::check(Requirement::of(&profile.source).iter().copied(), &purpose, setup.interrupt)?;
+        Build::configure(setup, package, release, &folder, &compiler)?
     };
     if !build.state.compiled {
         build.compile(setup, &purpose, &compiler)?;
@@ -159,9 +178,6 @@ impl Build {
         folder: &Path,
         compiler: &Compiler,
     ) -> Result<Self, ProvisionError> {
-        if folder.exists() {
-            fs::remove_dir_all(folder).map_err(|source| ProvisionError::files(folder, source))?;
-        }
         let download = pypi::download(setup, package, release, Kind::Source)?;
         (setup.progress)(Step::Stage(&format!(
             "unpacking and configuring {package} {release} for {}",
@@ -184,11 +200,15 @@ impl Build {
         if python.is_dir() {
             fs::remove_dir_all(&python).map_err(|source| ProvisionError::files(&python, source))?;
         }
+        if folder.exists() {
+            fs::remove_dir_all(folder).map_err(|source| ProvisionError::files(folder, source))?;
+        }
         setup.cache.make("builds")?;
         fs::rename(&inner, folder).map_err(|source| ProvisionError::files(folder, source))?;
         let state = State {
             recipe: RECIPE.to_owned(),
             compiler: compiler.banner.clone(),
+            compiler_path: compiler.path.display().to_string(),
             package_sha256: download.sha256.clone(),
             generator,
             compiled: false,
@@ -311,6 +331,13 @@ fn has_extension(file: &Path, extensions: &[&str]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_compiled_build_is_linked_by_any_compiler_of_its_major_version() {
+        let state = |compiled| State { compiler: "g++ (Debian 12.2.0-14) 12.2.0".into(), compiled, ..State::default() };
+        let gcc = |major| Compiler { path: "g++".into(), banner: format!("g++ (Other) {major}.4.0"), major };
+        assert!(state(true).admits(&gcc(12)) && !state(true).admits(&gcc(15)) && !state(false).admits(&gcc(12)));
+    }
 
     #[test]
     fn cleaning_keeps_every_object_that_cmake_links() {

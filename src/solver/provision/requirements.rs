@@ -86,7 +86,8 @@ pub(super) fn check(
         return Ok(());
     }
     let (programs, packages): (Vec<String>, Vec<String>) = missing.into_iter().unzip();
-    let program = if let [one] = &programs[..] { one.clone() } else { format!("each of {}", programs.join(", ")) };
+    let program =
+        if let [one] = &programs[..] { one.clone() } else { format!("missing software ({})", programs.join("; ")) };
     Err(ProvisionError::MissingProgram { program, purpose: purpose.to_owned(), packages: packages.join(" ") })
 }
 

@@ -29,7 +29,7 @@ struct Unit {
 struct SourceFile {
     file: String,
     functions: Vec<Function>,
-    lines: Vec<Line>,
+    lines: Vec<Counted>,
 }
 
 #[derive(serde::Deserialize)]
@@ -39,7 +39,7 @@ struct Function {
 }
 
 #[derive(serde::Deserialize)]
-struct Line {
+struct Counted {
     line_number: u32,
     count: i64,
     branches: Vec<Branch>,
@@ -62,7 +62,7 @@ pub(crate) fn gcov_flow_of(data: &Path) -> Flow {
                 for Function { name, execution_count } in functions {
                     *flow.functions.entry((file.clone(), name)).or_default() |= execution_count > 0;
                 }
-                for Line { line_number, count, branches } in lines {
+                for Counted { line_number, count, branches } in lines {
                     *sums.entry((file.clone(), line_number)).or_default() += count;
                     for (position, Branch { count }) in branches.into_iter().enumerate() {
                         *flow.branches.entry((file.clone(), line_number, position)).or_default() |= count > 0;
