@@ -141,7 +141,8 @@ fn an_interrupted_campaign_writes_its_results_and_says_so() {
 fn a_killed_campaign_resumes_and_loses_no_finished_evaluation() {
     let folder = tempfile::tempdir().expect("a scratch folder");
     let run = folder.path().join("run");
-    let mut child = program().args(SMALL).args(["--seed", "2", "--out", text(&run)]).spawn().expect("the program");
+    let mut child =
+        program().args(SMALL).args(["--seed", "2", "--no-confirm", "--out", text(&run)]).spawn().expect("the program");
     let evaluations = run.join("evaluations.csv");
     wait_for_rows(&mut child, &evaluations, 19);
     child.kill().expect("SIGKILL");
@@ -149,7 +150,7 @@ fn a_killed_campaign_resumes_and_loses_no_finished_evaluation() {
     let before = fs::read_to_string(&evaluations).expect("evaluations.csv");
     let finished: Vec<&str> = before.lines().skip(1).filter(|line| line.matches(',').count() > 10).collect();
 
-    succeeds(program().args(["fuzz", "--quiet", "--no-triage", "--no-hunt", "--resume", text(&run)]));
+    succeeds(program().args(["fuzz", "--quiet", "--no-confirm", "--no-triage", "--no-hunt", "--resume", text(&run)]));
     let after = rows(&evaluations);
     let key = |line: &str| line.split(',').take(12).collect::<Vec<_>>().join(",");
     let text_after = fs::read_to_string(&evaluations).expect("evaluations.csv");

@@ -77,7 +77,7 @@ fn a_run_starts_from_a_file_a_folder_or_standard_input_and_its_triage_has_its_so
         assert_eq!(rows.matches(",seed,").count(), count, "{seeds}");
         assert!(run(at, &format!("fuzz --replay {out} -o {out}-again"), 0).contains("they are those of"));
     }
-    let listed = run(at, "triage three in/a.smt2 --no-explain --json -q -o triage", 0);
+    let listed = run(at, "triage three in/a.smt2 --no-explain --budget 0s --json -q -o triage", 0);
     assert!(listed.contains("\"target\": \"z3seq@4.8.10\"") && listed.contains("\"limit_seconds\": 0.3"), "{listed}");
 }
 
