@@ -58,7 +58,9 @@ fn brightness(picture: &Path) -> (u64, u8) {
 
 #[test]
 fn a_browser_shows_every_plot_without_an_error_in_both_themes() {
-    let folder = experiment();
+    // The page shows the folder's path, which may be wider than the window.
+    let folder = tempfile::Builder::new().prefix(&"W".repeat(60)).tempdir().expect("a folder");
+    fs::rename(experiment().path(), folder.path()).expect("a move");
     measure_result_set(&folder.path().join("runs/default/001"));
     let (written, _) = report(&[folder.path()], &folder.path().join("report"));
     let page = written.page.canonicalize().expect("an absolute path");
