@@ -4,7 +4,17 @@ use std::sync::Arc;
 
 use super::{Campaign, CampaignError, Source, breeding};
 use crate::evaluate::individual::Individual;
-use crate::record::ObservationLog;
+use crate::record::{ObservationLog, Recorder};
+
+impl<'a> Source<'a> {
+    /// The log that evaluations are taken from: that of the replayed run, else the recorder's.
+    pub(super) fn log(self, recorder: &'a Recorder) -> &'a ObservationLog {
+        match self {
+            Source::Replay(log) => log,
+            Source::Solvers { .. } => recorder.log(),
+        }
+    }
+}
 
 impl Campaign<'_> {
     /// The next generation, no larger than a recorded one was or the limit of evaluations allows.
@@ -33,10 +43,7 @@ impl Campaign<'_> {
 
     /// The log that evaluations are taken from.
     pub(super) fn log(&self) -> &ObservationLog {
-        match self.setup.source {
-            Source::Replay(log) => log,
-            Source::Solvers { .. } => self.recorder.log(),
-        }
+        self.setup.source.log(&self.recorder)
     }
 
     /// Whether something of the next generation is recorded, so that nothing more can be learned before it.

@@ -231,10 +231,7 @@ impl Campaign<'_> {
         objectives: &[Objectives],
         size: usize,
     ) -> Result<Vec<Ranked>, CampaignError> {
-        let log = match self.setup.source {
-            super::Source::Replay(log) => log,
-            super::Source::Solvers { .. } => self.recorder.log(),
-        };
+        let log = self.setup.source.log(&self.recorder);
         let similarities = &mut self.state.similarities;
         let (setup, store) = (&self.setup, self.recorder.traces());
         let mut failure = None;

@@ -56,10 +56,10 @@ pub(crate) fn mark_migrated(run: &Path) -> Result<(), RecordError> {
 /// # Errors
 /// Those of [`check`]; [`RecordError::Write`].
 pub(crate) fn stamp(folder: &Path) -> Result<(), RecordError> {
-    check(folder)?;
     if read(folder)? == Some(CURRENT) {
         return Ok(());
     }
+    check(folder)?;
     write_atomically(&folder.join(FILE), format!("mulstringfuzz {CURRENT}\n").as_bytes())
 }
 
