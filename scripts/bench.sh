@@ -3,6 +3,7 @@
 #
 #   scripts/bench.sh                              our own parts (divan); coverage beside gcov and fastcov; traces
 #                                                 beside cat and GNU diff; evaluations beside the naive pipeline
+#   scripts/bench.sh search [PART…] [OPTION…]     the search beside release 6aea6c8 and the floor: docs/speed.md
 #   STRINGFUZZ=path/to/a/checkout scripts/bench.sh     also StringFuzz's generator and fuzzer, in scripts per CPU second
 #   YINYANG=path/to/a/venv scripts/bench.sh            also the published TypeFuzz and OpFuzz (pip install yinyang==0.3.0),
 #                                                      in mutants per CPU second, asking two trivial solvers
@@ -14,6 +15,17 @@ cd "$(dirname "$0")/.."
 
 cargo build --locked --release
 program=${CARGO_TARGET_DIR:-target}/release/mulstringfuzz
+if [ "${1:-}" = search ]; then
+    shift
+    release=${CARGO_TARGET_DIR:-target}/release-6aea6c8
+    if [ ! -x "$release/target/release/mulstringfuzz" ]; then
+        mkdir -p "$release"
+        git archive 6aea6c8 | tar -x -C "$release"
+        (cd "$release" && cargo build --locked --release --target-dir target)
+    fi
+    "$program" setup cvc5@1.4.2 z3@5.4.2 z3@5.5.0 z3str3 cvc4 >/dev/null
+    exec python3 benches/search.py "$program" "$release/target/release/mulstringfuzz" "$@"
+fi
 "$program" setup
 "$program" setup z3str3-libgcov
 command -v fastcov >/dev/null || echo "bench.sh: fastcov is not installed (pip install fastcov), and so not measured"

@@ -1,6 +1,9 @@
 //! The command line: one struct a verb, which stands beside the verb in `cmd/`, and which verb does what.
 
-use clap::{ArgAction, CommandFactory, Parser, Subcommand};
+mod command_line;
+
+use clap::{ArgAction, Parser, Subcommand};
+pub use command_line::CommandLine;
 
 use crate::cmd;
 use crate::cmd::output::StandardOutput;
@@ -108,8 +111,8 @@ impl Verb {
             Verb::Check(args) => cmd::check::run(args, output)?,
             Verb::Convert(args) => cmd::convert::run(args, output)?,
             Verb::Eval(args) => cmd::eval::run(args, verbose, output)?,
-            Verb::Completions(args) => cmd::completions::run(args, &Cli::command(), output)?,
-            Verb::Manual(args) => cmd::manual::run(args, &Cli::command(), output)?,
+            Verb::Completions(args) => cmd::completions::run(args, &CommandLine::command(), output)?,
+            Verb::Manual(args) => cmd::manual::run(args, &CommandLine::command(), output)?,
         }
         Ok(Status::Done)
     }

@@ -4,6 +4,7 @@
 //! killed is resumed, and one that ended is replayed, by the same loop over recorded scripts and evaluations: what is in
 //! the record is neither bred nor evaluated again. How many jobs evaluate at once changes nothing.
 
+mod ahead;
 mod ask;
 mod batch;
 mod breeding;
@@ -16,6 +17,7 @@ mod migration;
 mod monitor;
 mod mutators;
 mod population;
+mod progress;
 mod refusals;
 mod restore;
 mod result;
@@ -24,6 +26,7 @@ mod selection;
 mod similarity;
 mod statistics;
 mod suspects;
+mod workers;
 
 use std::time::Duration;
 
@@ -46,8 +49,10 @@ use crate::smtlib::fragment::Fragment;
 use crate::smtlib::script::Script;
 use crate::solver::process::Interrupt;
 use crate::trace::Trace;
+use ahead::Ahead;
 use clock::Clock;
 use population::State;
+use workers::Workers;
 
 /// Why a run stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -174,6 +179,9 @@ pub struct Campaign<'a> {
     state: State,
     /// The scripts of the run that is replayed, if it recorded them.
     replayed: Option<ScriptLog>,
+    ahead: Ahead,
+    /// The progress as it was last worked out in full.
+    shown: Progress,
 }
 
 impl<'a> Campaign<'a> {
@@ -181,8 +189,9 @@ impl<'a> Campaign<'a> {
     pub fn new(setup: Setup<'a>, recorder: Recorder) -> Self {
         let clock = Clock::after(recorder.spent());
         let afterwards = Duration::try_from_secs_f64(recorder.afterwards().1).unwrap_or_default();
-        let state = State::knowing(&setup);
-        Campaign { setup, recorder, clock, afterwards, state, replayed: None }
+        let state = State::knowing(&setup, recorder.screening());
+        let (ahead, shown) = Default::default();
+        Campaign { setup, recorder, clock, afterwards, state, replayed: None, ahead, shown }
     }
 
     /// An earlier run, from its checkpoint if there is one that fits the record, else from the beginning on recorded
@@ -216,41 +225,50 @@ impl<'a> Campaign<'a> {
     /// # Errors
     /// [`CampaignError`], which is never a solver's failure; what was recorded before stays.
     pub fn run(mut self) -> Result<Report, CampaignError> {
-        if let Source::Replay(log) = self.setup.source {
-            self.replayed = ScriptLog::read(&log.root())?;
-        }
-        let reason = loop {
-            if let Some(reason) = self.reason_to_stop() {
-                break reason;
+        let Setup { source, pool, monitor, interrupt, .. } = self.setup;
+        let searched = match source {
+            Source::Replay(log) => {
+                self.replayed = ScriptLog::read(&log.root())?;
+                self.search(None)
             }
-            self.learn()?;
-            let individuals = self.ask()?;
-            if individuals.is_empty() {
-                break StopReason::Exhausted;
+            Source::Solvers { evaluate, .. } => {
+                let search = |workers: &Workers| self.search(Some(workers));
+                Workers::beside((evaluate, pool.current_num_threads()), monitor, interrupt, search)
             }
-            let batch = match self.evaluate(&individuals) {
-                Ok(batch) => batch,
-                Err(error @ CampaignError::Evaluate(_)) => return self.give_up(error),
-                Err(error) => return Err(error),
-            };
-            let cut_short = batch.cut_short;
-            let answers = self.check_answers(batch.evaluated.values().map(|(known, _)| known));
-            self.tell(batch)?;
-            let crashes = match answers {
-                Ok(crashes) => crashes,
-                Err(error) => return self.give_up(error),
-            };
-            let interrupted = cut_short.filter(|reason| *reason == StopReason::Interrupted);
-            if let Some(reason) = interrupted.or(crashes).or(cut_short) {
-                break reason;
-            }
-            self.confirm_candidates(None)?;
+        };
+        let reason = match searched {
+            Err(error @ CampaignError::Evaluate(_)) => return self.give_up(error),
+            searched => searched?,
         };
         self.confirm_candidates(Some(reason))?;
         if let Source::Replay(log) = self.setup.source {
             self.recorder.adopt_confirmations(&log.root())?;
         }
         self.finish(reason)
+    }
+
+    /// Algorithm 1: one generation after the other, until there is a reason to stop.
+    fn search(&mut self, workers: Option<&Workers>) -> Result<StopReason, CampaignError> {
+        loop {
+            if let Some(reason) = self.reason_to_stop() {
+                return Ok(reason);
+            }
+            self.learn()?;
+            let individuals = self.ask()?;
+            if individuals.is_empty() {
+                return Ok(StopReason::Exhausted);
+            }
+            let batch = self.evaluate(&individuals, workers)?;
+            workers.inspect(|workers| workers.share_cores());
+            let cut_short = batch.cut_short;
+            let answers = self.check_answers(batch.evaluated.values().map(|(known, _)| known));
+            self.tell(batch)?;
+            let interrupted = cut_short.filter(|reason| *reason == StopReason::Interrupted);
+            if let Some(reason) = interrupted.or(answers?).or(cut_short) {
+                return Ok(reason);
+            }
+            self.confirm_candidates(None)?;
+        }
     }
 
     /// Writes the results of what was finished, for a user who may not be able to resume, before an error ends the run.

@@ -4,6 +4,7 @@
 //! the same TOML shape, so a run directory's `config.toml` can be given to `--config` again.
 
 pub mod duration;
+mod screening;
 mod settings;
 mod unless_told;
 
@@ -13,6 +14,8 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 pub use duration::{DurationError, format_duration, parse_duration};
+pub(crate) use screening::Screening;
+pub(crate) use settings::is_another;
 pub use settings::{ConfirmSettings, CoverageSettings, ObserveSettings, Settings, TraceSettings, absolute};
 
 use crate::evaluate::Fusion;

@@ -19,6 +19,7 @@ pub mod coverage; // counters of an instrumented run → line counts → reward
 pub mod trace; // a solver's trace log → interned lines → similarity
 pub mod evaluate; // the objectives of an individual
 pub mod oracle; // which evaluated instances are defects, and their confirmation
+mod screen; // the ladder of limits: most scripts get one short run
 pub mod reduce; // a large script → a small one that keeps a property
 pub mod known; // known defects: where they occur in a script, and the script without them
 pub mod matrix; // the same instances on many solvers

@@ -4,8 +4,7 @@
 
 use std::process::ExitCode;
 
-use clap::Parser;
-use mulstringfuzz::args::Cli;
+use mulstringfuzz::args::CommandLine;
 use mulstringfuzz::cmd::output::StandardOutput;
 use mulstringfuzz::exit::{self, AlreadyReported, Status};
 use mulstringfuzz::solver::process::Interrupt;
@@ -13,8 +12,8 @@ use mulstringfuzz::{cmd, console};
 
 fn main() -> ExitCode {
     console::explain_panics();
-    let result = match Cli::try_parse() {
-        Ok(cli) => run(&cli),
+    let result = match CommandLine::try_parse() {
+        Ok(line) => run(&line),
         Err(told) => StandardOutput::default().tell_usage(&told),
     };
     match result {
@@ -28,11 +27,11 @@ fn main() -> ExitCode {
     }
 }
 
-fn run(Cli { verb, verbose, quiet }: &Cli) -> anyhow::Result<Status> {
-    cmd::log_to_stderr(*verbose);
-    console::set_quiet(*quiet);
+fn run(line: &CommandLine) -> anyhow::Result<Status> {
+    cmd::log_to_stderr(line.cli.verbose);
+    console::set_quiet(line.cli.quiet);
     let interrupt = Interrupt::on_signals()?;
     let mut output = StandardOutput::default();
-    let result = verb.run(*verbose, &interrupt, &mut output);
+    let result = line.run(&interrupt, &mut output);
     output.finish(result)
 }

@@ -1,24 +1,19 @@
 //! Evaluate: from the record what is recorded, by the solvers what is not; everything is recorded as it ends.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, PoisonError};
-use std::time::Duration;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Instant;
 
-use super::monitor::{Doing, Monitor, Progress};
 use super::population::Known;
-use super::{Campaign, CampaignError, Confirmable, Evaluate, EvaluateError, Source, StopReason};
+use super::workers::{Order, Outcome, Workers};
+use super::{Campaign, CampaignError, Confirmable, EvaluateError, Source, StopReason};
 use crate::coverage::reward;
-use crate::evaluate::evaluate_batch;
-use crate::evaluate::individual::{Evaluated, Individual, IndividualId, Observation};
-use crate::isolate::isolated;
-use crate::known::Pattern;
-use crate::oracle::candidate::{Failing, candidate};
+use crate::evaluate::individual::{Evaluated, Individual, Observation, Screened};
 use crate::record::format::{EvaluationRow, Place};
-use crate::record::{RecordError, Recorded};
+use crate::record::{Climbed, RecordError, Recorded};
 use crate::search::CoverageObjective;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::printer::{self, PrintOptions};
-use crate::solver::process::Interrupt;
 
 /// The evaluations of a generation.
 pub(super) struct Batch {
@@ -29,37 +24,40 @@ pub(super) struct Batch {
 }
 
 impl Campaign<'_> {
-    /// Evaluates a generation.
-    pub(super) fn evaluate(&mut self, individuals: &[Arc<Individual>]) -> Result<Batch, CampaignError> {
+    /// Evaluates a generation. A replay has no workers.
+    pub(super) fn evaluate(
+        &mut self,
+        individuals: &[Arc<Individual>],
+        workers: Option<&Workers>,
+    ) -> Result<Batch, CampaignError> {
+        self.shown = self.progress();
         self.recorder.begin_generation();
         let mut batch = Batch { evaluated: BTreeMap::new(), cut_short: None };
         let mut unknown = Vec::new();
         for individual in individuals {
             match self.look_up(individual)? {
-                Some(recorded) => {
+                Some((recorded, climbed)) => {
                     let limit = self.setup.config.limit;
                     let evaluated = Evaluated::new(Arc::clone(individual), recorded.observation, limit);
-                    self.note(&mut batch, evaluated, recorded.trace_lines)?;
+                    self.note(&mut batch, (evaluated, climbed), recorded.trace_lines)?;
                 }
-                None => unknown.push(Arc::clone(individual)),
+                None => unknown.push(self.order(Arc::clone(individual))),
             }
         }
-        match self.setup.source {
+        match workers {
+            _ if unknown.is_empty() => {}
+            Some(workers) => self.run_solvers(workers, unknown, &mut batch)?,
             // Only where the recorded run stopped: `look_up` refuses any other gap.
-            Source::Replay(_) if !unknown.is_empty() => batch.cut_short = Some(StopReason::Replayed),
-            Source::Solvers { evaluate, .. } if !unknown.is_empty() => {
-                self.run_solvers(evaluate, &unknown, &mut batch)?;
-            }
-            _ => {}
+            None => batch.cut_short = Some(StopReason::Replayed),
         }
         Ok(batch)
     }
 
     /// The recorded evaluation of an individual, with its trace if it is at hand.
-    fn look_up(&self, individual: &Individual) -> Result<Option<Recorded>, RecordError> {
+    fn look_up(&self, individual: &Individual) -> Result<Option<(Recorded, Climbed)>, RecordError> {
         match self.setup.source {
             Source::Replay(log) => {
-                let found = log.find(individual.fingerprint)?;
+                let found = log.find_climbed(individual.fingerprint)?;
                 let may_lack = log.stopped_within().is_some_and(|stopped| {
                     stopped.generation == individual.generation && !stopped.evaluated.contains(&individual.id.0)
                 });
@@ -70,8 +68,8 @@ impl Campaign<'_> {
                 Ok(found.filter(|_| !may_lack))
             }
             Source::Solvers { .. } => {
-                let mut found = self.recorder.log().find(individual.fingerprint)?;
-                if let Some(recorded) = &mut found
+                let mut found = self.recorder.log().find_climbed(individual.fingerprint)?;
+                if let Some((recorded, _)) = &mut found
                     && let Some(lines) = recorded.trace_lines
                 {
                     recorded.observation.trace = self.recorder.traces().load(individual.id.0, lines).map(Arc::new);
@@ -84,8 +82,8 @@ impl Campaign<'_> {
     /// Evaluates on all jobs, until all is done, the budget is used up, or the user wants to stop.
     fn run_solvers(
         &mut self,
-        evaluate: &dyn Evaluate,
-        individuals: &[Arc<Individual>],
+        workers: &Workers,
+        mut wanted: Vec<Order>,
         batch: &mut Batch,
     ) -> Result<(), CampaignError> {
         if self.is_spent(batch) {
@@ -93,48 +91,51 @@ impl Campaign<'_> {
             batch.cut_short = Some(StopReason::Budget);
             return Ok(());
         }
-        let setup = self.setup;
-        let deadline = self.clock.deadline(self.search_budget());
-        let known = self.state.knowledge.patterns.clone();
-        let watched = Watched { evaluate, known, monitor: setup.monitor, panics: Mutex::default() };
+        let (all, deadline) = (batch.evaluated.len() + wanted.len(), self.clock.deadline(self.search_budget()));
+        self.look_ahead();
+        workers.begin(self.state.next_generation(), &wanted, self.ahead.orders());
         let mut failure = None;
-        let result = setup.interrupt.until(deadline, |halt| {
-            evaluate_batch(&watched, individuals, setup.pool, halt, &mut |evaluated| {
-                let trace_lines = evaluated.observation.trace.as_ref().map(|trace| trace.len());
-                if failure.is_none()
-                    && let Err(error) = self.note(batch, evaluated, trace_lines)
-                {
-                    halt.set();
-                    failure = Some(error);
-                } else if self.is_spent(batch) {
-                    halt.set();
+        while let Some(finished) = workers.finished(&mut wanted) {
+            for (order, outcome) in finished {
+                match self.take(batch, order, outcome) {
+                    Ok(()) | Err(CampaignError::Evaluate(EvaluateError::Interrupted)) => {}
+                    // What is under way is finished and recorded.
+                    Err(error @ CampaignError::Evaluate(_)) => {
+                        workers.cancel();
+                        failure.get_or_insert(error);
+                    }
+                    Err(error) => return Err(error),
                 }
-            })
-        });
-        self.save_panics(individuals, watched.panics)?;
-        match (failure, result) {
-            (Some(failure), _) => return Err(failure),
-            (None, Err(EvaluateError::Interrupted)) => {}
-            (None, result) => result?,
+            }
+            if self.is_spent(batch) || deadline.is_some_and(|deadline| Instant::now() >= deadline) {
+                workers.halt.set();
+            }
+            if workers.halt.is_set() {
+                workers.cancel();
+            }
         }
-        if individuals.iter().any(|each| !batch.evaluated.contains_key(&each.slot)) {
-            let interrupted = setup.interrupt.is_set();
+        if batch.evaluated.len() < all {
+            let interrupted = self.setup.interrupt.is_set();
             batch.cut_short = Some(if interrupted { StopReason::Interrupted } else { StopReason::Budget });
         }
-        Ok(())
+        failure.map_or(Ok(()), Err)
     }
 
-    /// Keeps the scripts on which this program itself failed.
-    fn save_panics(&self, individuals: &[Arc<Individual>], panics: Mutex<Vec<Panicked>>) -> Result<(), RecordError> {
-        let panics = panics.into_inner().unwrap_or_else(PoisonError::into_inner);
-        for (id, message) in panics {
-            let script = individuals.iter().find(|individual| individual.id == id).map(|each| &each.script);
-            let text =
-                script.and_then(|script| printer::print(script, Dialect::SmtLib26, &PrintOptions::default()).ok());
-            tracing::error!(%id, message, "this program failed on an individual");
-            self.recorder.internal_error(id.0, &message, &text.unwrap_or_default())?;
-        }
-        Ok(())
+    /// Takes in what came of an order. A failure of ours on one individual does not end the run, and its script is kept.
+    fn take(&mut self, batch: &mut Batch, order: Order, outcome: Outcome) -> Result<(), CampaignError> {
+        let individual = order.individual;
+        let Screened { observation, work, reference } = match outcome {
+            Ok(screened) => screened?,
+            Err(message) => {
+                let text = printer::print(&individual.script, Dialect::SmtLib26, &PrintOptions::default());
+                tracing::error!(id = %individual.id, message, "this program failed on an individual");
+                self.recorder.internal_error(individual.id.0, &message, &text.unwrap_or_default())?;
+                Observation::of_internal_error(&message).into()
+            }
+        };
+        let trace_lines = observation.trace.as_ref().map(|trace| trace.len());
+        let evaluated = Evaluated::new(individual, observation, self.setup.config.limit);
+        self.note(batch, (evaluated, Climbed { work, reference }), trace_lines)
     }
 
     /// Whether the budget of solver time is used up by finished generations and this one.
@@ -145,25 +146,29 @@ impl Campaign<'_> {
     }
 
     /// Records an evaluation, and the suspicion if it raises one.
-    fn note(&mut self, batch: &mut Batch, evaluated: Evaluated, trace_lines: Option<u64>) -> Result<(), CampaignError> {
-        let individual = Arc::clone(&evaluated.individual);
-        // What cannot be written in the target's dialect was rejected on that ground.
-        let text = printer::print(&individual.script, self.setup.dialect, &PrintOptions::default()).unwrap_or_default();
-        let charged = evaluated.observation.charged_seconds(self.setup.config.variant.needs());
-        let place =
-            Place { coverage_score: self.score_now(&evaluated), charged_seconds: Some(charged), ..Place::default() };
-        let row = EvaluationRow::new(&evaluated, text.len() as u64, trace_lines, place);
-        self.recorder.evaluation(&evaluated, &row, self.clock.spent())?;
-        let Evaluated { observation: Observation { target, reference, .. }, .. } = &evaluated;
-        if evaluated.valid && candidate(target, reference, self.setup.config.limit) == Some(Failing::Slow) {
-            self.save_candidate(&Confirmable::of(&evaluated, text))?;
-            self.state.totals.candidates += 1;
-        }
-        self.state.totals.count(&evaluated);
+    fn note(
+        &mut self,
+        batch: &mut Batch,
+        (evaluated, climbed): (Evaluated, Climbed),
+        trace_lines: Option<u64>,
+    ) -> Result<(), CampaignError> {
         let known = Known { evaluated: Arc::new(evaluated), trace_lines };
-        let progress = self.progress();
-        self.setup.monitor.evaluated(&known.evaluated, &progress);
-        batch.evaluated.insert(individual.slot, (known, row));
+        let evaluated = &*known.evaluated;
+        // What cannot be written in the target's dialect was rejected on that ground.
+        let text = printer::print(&evaluated.individual.script, self.setup.dialect, &PrintOptions::default());
+        let (text, charged_seconds) = (text.unwrap_or_default(), Some(self.charge(&known)));
+        let place = Place { coverage_score: self.score_now(evaluated), charged_seconds, ..Place::default() };
+        let row = EvaluationRow::new(evaluated, text.len() as u64, trace_lines, place);
+        let spent = self.clock.spent();
+        self.recorder.climbed((evaluated, climbed), &row, spent)?;
+        if evaluated.valid && known.is_slow((self.setup.config.limit, self.state.slow_after)) {
+            self.save_candidate(&Confirmable::of(evaluated, text), climbed.reference)?;
+            self.state.totals.candidates += 1;
+            self.shown = self.progress();
+        }
+        self.state.totals.count(evaluated);
+        self.setup.monitor.evaluated(evaluated, &self.advanced(self.shown, spent));
+        batch.evaluated.insert(evaluated.individual.slot, (known, row));
         Ok(())
     }
 
@@ -174,83 +179,5 @@ impl Campaign<'_> {
         let by_rarity = config.variant.coverage_objective() == Some(CoverageObjective::Rarity);
         (config.coverage_mode == crate::config::CoverageMode::Snapshot && !by_rarity)
             .then(|| reward(counts, &self.state.archive, super::selection::reward_mode(config)))
-    }
-
-    /// Where the run stands.
-    pub(super) fn progress(&self) -> Progress {
-        use crate::record::format::DefectState::{Candidate, Confirmed, Refuted};
-        let stop = &self.setup.config.stop;
-        let spent = self.clock.spent();
-        let elapsed = Duration::from_secs_f64(spent.wall_seconds.max(0.0));
-        let all = self.recorder.defects();
-        let of =
-            |state| all.all().filter(|record| record.state == state).map(|record| record.id).collect::<BTreeSet<_>>();
-        let (confirmed, refuted) = (of(Confirmed), of(Refuted));
-        let distinct = || self.state.knowledge.distinct();
-        let learns = self.setup.config.learn;
-        let defects = if learns {
-            distinct().filter(|ids| ids.iter().any(|id| confirmed.contains(id))).count() as u64
-        } else {
-            all.count(Confirmed)
-        };
-        let still = || distinct().filter(|ids| !ids.iter().all(|id| refuted.contains(id))).count() as u64;
-        let members = self.state.population.iter().map(|member| member.known.evaluated.t_score);
-        Progress {
-            generation: self.state.next_generation(),
-            evaluations: self.state.totals.evaluations,
-            defects,
-            candidates: (all.count(Candidate) + all.count(Confirmed)).saturating_sub(defects),
-            explained: self.state.knowledge.explained() as u64,
-            refuted: all.count(Refuted),
-            distinct: learns.then(still),
-            invalid: self.state.totals.invalid,
-            timeouts: self.state.totals.timeouts,
-            lines: (!self.setup.lines.line_of_slot.is_empty()).then(|| self.state.archive.covered_lines() as u64),
-            front: self.state.population.iter().filter(|member| member.rank == 0).count() as u64,
-            solver_share: (spent.core_seconds > 0.0).then(|| spent.solver_seconds / spent.core_seconds),
-            best_t_score: members.fold(0.0, f64::max),
-            elapsed,
-            left: stop.budget.map(|budget| budget.saturating_sub(elapsed)),
-            solver_left: stop.solver_budget.map(|budget| {
-                budget.saturating_sub(Duration::from_secs_f64(self.state.totals.charged_seconds.max(0.0)))
-            }),
-            generations: stop.generations,
-        }
-    }
-}
-
-/// Glances at what is known, tells the monitor what each job does, and keeps a failure of ours on one individual from ending
-/// the run.
-struct Watched<'a> {
-    evaluate: &'a dyn Evaluate,
-    known: Vec<Pattern>,
-    monitor: &'a dyn Monitor,
-    panics: Mutex<Vec<Panicked>>,
-}
-
-/// The individual on which this program itself failed, and what the failure said.
-type Panicked = (IndividualId, String);
-
-impl Evaluate for Watched<'_> {
-    fn observe(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Observation, EvaluateError> {
-        let job = rayon::current_thread_index().unwrap_or(0);
-        self.monitor.job(job, Doing::Evaluating(individual.id));
-        let observation = isolated(|| {
-            if self.known.iter().any(|pattern| pattern.occurs(&individual.script)) {
-                self.evaluate.glance(individual, interrupt)
-            } else {
-                self.evaluate.observe(individual, interrupt)
-            }
-        });
-        self.monitor.job(job, Doing::Waiting);
-        observation.unwrap_or_else(|message| {
-            let invalid = Observation::of_internal_error(&message);
-            self.panics.lock().unwrap_or_else(PoisonError::into_inner).push((individual.id, message));
-            Ok(invalid)
-        })
-    }
-
-    fn limit(&self) -> Duration {
-        self.evaluate.limit()
     }
 }

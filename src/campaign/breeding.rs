@@ -1,6 +1,6 @@
 //! Breeds the individuals of the next generation, as a function of the seed, the generation and the population.
 
-use std::sync::Arc;
+use std::sync::{Arc, PoisonError};
 
 use super::population::{Member, State};
 use super::{Setup, mutators};
@@ -19,6 +19,8 @@ use crate::smtlib::script::Script;
 const SELECTION_SLOT: u32 = u32::MAX;
 /// The operator of a newborn of which something known was taken out.
 const NEUTRALISE: &str = "neutralise";
+/// The operator of a script of the smallest-first source.
+const SMALL: &str = "small";
 /// How many fresh scripts a slot tries before it stays empty.
 const FRESH_ATTEMPTS: usize = 64;
 
@@ -45,6 +47,15 @@ pub(super) fn generation(setup: &Setup<'_>, state: &State) -> Vec<Arc<Individual
             Strategy::SingleObjective => mutated(setup, state, number),
         }
     };
+    individuals(newborn, setup, state, number)
+}
+
+/// The fresh scripts that a later generation will have, unless more is known by then. Their numbers are not the final ones.
+pub(super) fn immigrants_of(setup: &Setup<'_>, state: &State, generation: u32) -> Vec<Arc<Individual>> {
+    individuals(newcomers(setup, state, generation, &[]), setup, state, generation)
+}
+
+fn individuals(newborn: Vec<Newborn>, setup: &Setup<'_>, state: &State, number: u32) -> Vec<Arc<Individual>> {
     let newborn = without_what_is_known(newborn, setup, state, number);
     let numbered = newborn.into_iter().zip(state.next_id..).map(|(newborn, id)| {
         Arc::new(Individual {
@@ -148,7 +159,7 @@ fn crossed_and_mutated(setup: &Setup<'_>, state: &State, generation: u32) -> Vec
     let count = children as usize;
     let chosen = if config.variant.strategy() == Strategy::Elites {
         // A run that learns has no use for children of a candidate: the slow ones nearly always show its defect again.
-        let is_spent = |member: &Member| config.learn && member.known.is_slow(config.limit);
+        let is_spent = |member: &Member| config.learn && member.known.is_slow((config.limit, state.slow_after));
         let fruitless: Vec<u32> =
             population.iter().map(|member| if is_spent(member) { u32::MAX } else { member.fruitless }).collect();
         elites::parents(&fruitless, count, &mut rng)
@@ -179,7 +190,28 @@ fn crossed_and_mutated(setup: &Setup<'_>, state: &State, generation: u32) -> Vec
         .map(|(child, slot)| newborn_of(child, slot, &parents))
         .collect();
     let taken: Vec<u128> = newborn.iter().map(|each| each.fingerprint).collect();
-    newborn.extend(fresh(setup, state, generation, children..config.population, &taken));
+    newborn.extend(newcomers(setup, state, generation, &taken));
+    newborn
+}
+
+/// The immigrants of a generation: fresh scripts, and behind them the next ones of the smallest-first source. The slot of a
+/// small script that was seen, or contains a known defect, stays empty.
+fn newcomers(setup: &Setup<'_>, state: &State, generation: u32, taken: &[u128]) -> Vec<Newborn> {
+    let end = setup.config.population;
+    let mut newborn = fresh(setup, state, generation, end - immigrants(setup.config)..end, taken);
+    let Some((slots, source)) = &state.small else { return newborn };
+    let mut source = source.lock().unwrap_or_else(PoisonError::into_inner);
+    for (slot, place) in (end..).zip((generation as usize - 1) * *slots as usize..).take(*slots as usize) {
+        let Some(script) = source.nth(place) else { break };
+        let fingerprint = canonical_hash(&script);
+        let is_new = !state.seen.contains(&fingerprint)
+            && !taken.contains(&fingerprint)
+            && newborn.iter().all(|other| other.fingerprint != fingerprint);
+        if is_new && !state.knowledge.occurs_in(&script) {
+            let (origin, operator, parents) = (Origin::Generated, SMALL.to_owned(), Vec::new());
+            newborn.push(Newborn { slot, script, fingerprint, origin, operator, parents });
+        }
+    }
     newborn
 }
 

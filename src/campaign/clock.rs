@@ -5,6 +5,7 @@ use std::time::{Duration, Instant};
 use nix::sys::resource::{UsageWho, getrusage};
 
 use crate::record::format::Spent;
+use crate::solver::process::servers_cpu_seconds;
 
 /// Counts on from what earlier processes of the same run used.
 #[derive(Debug)]
@@ -57,7 +58,7 @@ pub fn own_cpu_seconds() -> f64 {
     cpu_seconds().0
 }
 
-/// CPU seconds, user and system, of this process, and of all children that it waited for.
+/// CPU seconds, user and system, of this process, and of its fork servers and all children that it waited for.
 fn cpu_seconds() -> (f64, f64) {
     let of = |who| {
         // The call cannot fail with these arguments; without an answer, nothing is counted.
@@ -66,5 +67,5 @@ fn cpu_seconds() -> (f64, f64) {
             seconds(usage.user_time()) + seconds(usage.system_time())
         })
     };
-    (of(UsageWho::RUSAGE_SELF), of(UsageWho::RUSAGE_CHILDREN))
+    (of(UsageWho::RUSAGE_SELF), of(UsageWho::RUSAGE_CHILDREN) + servers_cpu_seconds())
 }

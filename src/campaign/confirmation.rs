@@ -89,8 +89,11 @@ pub(super) fn class_of(script: &Script) -> String {
 type Judged = Result<(Script, Verdict), String>;
 
 impl Campaign<'_> {
-    pub(super) fn save_candidate(&mut self, candidate: &Confirmable) -> Result<(), CampaignError> {
+    /// Saves a candidate, on which the run's reference of this number, from 0, was quick.
+    pub(super) fn save_candidate(&mut self, candidate: &Confirmable, reference: usize) -> Result<(), CampaignError> {
         let config = self.setup.config;
+        let further =
+            reference.checked_sub(1).and_then(|index| self.recorder.screening().further_references.get(index));
         let record = DefectRecord {
             number: 0,
             id: candidate.id,
@@ -101,12 +104,16 @@ impl Campaign<'_> {
             target_seconds: candidate.target.cpu_seconds,
             reference_seconds: candidate.reference.cpu_seconds,
             target: config.target.clone(),
-            reference: config.reference.clone(),
+            reference: further.unwrap_or(&config.reference).clone(),
         };
         let runs = SearchRuns {
             target: &candidate.target,
             reference: &candidate.reference,
-            limit_seconds: config.limit.as_secs_f64(),
+            limit_seconds: match self.recorder.screening().ladder {
+                // Its limit of work may have ended the run earlier.
+                Some(rungs) => rungs.last.as_secs_f64().min((candidate.target.cpu_seconds * 1e3).floor() / 1e3),
+                None => config.limit.as_secs_f64(),
+            },
         };
         self.recorder.candidate(record, &candidate.text, &runs)?;
         Ok(())

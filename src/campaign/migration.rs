@@ -129,7 +129,8 @@ impl Campaign<'_> {
         let (config, generation) = (self.setup.config, self.state.next_generation());
         for known in &offspring {
             self.state.totals.count(&known.evaluated);
-            self.state.totals.candidates += u64::from(known.evaluated.valid && known.is_slow(config.limit));
+            self.state.totals.candidates +=
+                u64::from(known.evaluated.valid && known.is_slow((config.limit, self.state.slow_after)));
             self.state.next_id = self.state.next_id.max(known.id() + 1);
         }
         self.pay_for(&offspring);

@@ -1,6 +1,6 @@
 //! The state of the search between two generations.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use rustc_hash::FxHashSet;
@@ -8,11 +8,12 @@ use rustc_hash::FxHashSet;
 use super::Setup;
 use super::learning::Knowledge;
 use super::similarity::SimilarityCache;
-use crate::config::Config;
+use crate::config::{Config, Screening};
 use crate::coverage::{Archive, LineCounts};
 use crate::evaluate::individual::{Evaluated, Individual, Observation};
 use crate::evaluate::{GLANCE, runtime};
-use crate::oracle::candidate::{Failing, candidate};
+use crate::generator::small::Small;
+use crate::oracle::candidate::is_quick;
 use crate::search::{Measured, Objectives, Variant};
 use crate::solver::answer::Answer;
 
@@ -44,21 +45,21 @@ impl Known {
         runtime::target_seconds(&self.evaluated.observation.target, limit)
     }
 
-    /// Whether it is a candidate for a performance defect.
-    pub(super) fn is_slow(&self, limit: Duration) -> bool {
+    /// Whether it is a candidate for a performance defect, in a run with this limit in which a target is slow after that time.
+    pub(super) fn is_slow(&self, (limit, slow_after): (Duration, Duration)) -> bool {
         let Observation { target, reference, .. } = &self.evaluated.observation;
-        candidate(target, reference, limit) == Some(Failing::Slow)
+        runtime::ran_out(target, slow_after) && is_quick(reference, limit)
     }
 
     /// Its point in objective space. One whose slowness is known counts as if it had been given up after a glance.
     pub(super) fn objectives(
         &self,
         coverage_score: f64,
-        limit: Duration,
+        (limit, slow_after): (Duration, Duration),
         variant: Variant,
         is_known: bool,
     ) -> Objectives {
-        let is_saturated = variant.saturates() && self.is_slow(limit);
+        let is_saturated = variant.saturates() && self.is_slow((limit, slow_after));
         let t_score = if is_saturated { runtime::saturated_t_score(limit) } else { self.evaluated.t_score };
         let most = if is_known { limit.as_secs_f64() * GLANCE } else { f64::INFINITY };
         let measured = Measured {
@@ -140,33 +141,35 @@ pub(super) struct State {
     pub(super) similarities: SimilarityCache,
     /// What is known of defects.
     pub(super) knowledge: Knowledge,
+    /// The smallest-first source and its slots in each generation, if the run has it.
+    pub(super) small: Option<(u32, Mutex<Small>)>,
+    /// The CPU time after which a target without an answer is slow.
+    pub(super) slow_after: Duration,
 }
 
 impl State {
     /// Before generation 0 of a run.
-    pub(super) fn knowing(setup: &Setup<'_>) -> Self {
-        let knowledge = Knowledge::beforehand(&setup.config.known);
-        State { knowledge, ..State::new(Arc::clone(&setup.lines.file_of_slot)) }
-    }
-
-    fn new(file_of_slot: Arc<[u32]>) -> Self {
+    pub(super) fn knowing(setup: &Setup<'_>, screening: &Screening) -> Self {
+        let small = |slots| (slots, Mutex::new(Small::new(setup.fragment, setup.config.seed)));
         State {
             generation: None,
             population: Vec::new(),
-            archive: Archive::new(file_of_slot),
+            archive: Archive::new(Arc::clone(&setup.lines.file_of_slot)),
             seen: FxHashSet::default(),
             next_id: 0,
             totals: Totals::default(),
             best_mean_t_score: (f64::NEG_INFINITY, 0),
             similarities: SimilarityCache::default(),
-            knowledge: Knowledge::default(),
+            knowledge: Knowledge::beforehand(&setup.config.known),
+            small: Some(screening.small_slots).filter(|slots| *slots > 0).map(small),
+            slow_after: screening.slow_after(setup.config.limit),
         }
     }
 
     /// Where the search sees somebody in objective space.
     pub(super) fn objectives(&self, known: &Known, coverage_score: f64, config: &Config) -> Objectives {
         let is_known = self.knowledge.occurs_in(&known.evaluated.individual.script);
-        known.objectives(coverage_score, config.limit, config.variant, is_known)
+        known.objectives(coverage_score, (config.limit, self.slow_after), config.variant, is_known)
     }
 
     /// The generation to come.
@@ -225,7 +228,7 @@ mod tests {
             fingerprint: 0,
         };
         let evaluated = Arc::new(Evaluated::new(Arc::new(individual), observation, LIMIT));
-        Known { evaluated, trace_lines: None }.objectives(0.0, LIMIT, variant, is_known).time()
+        Known { evaluated, trace_lines: None }.objectives(0.0, (LIMIT, LIMIT), variant, is_known).time()
     }
 
     #[test]

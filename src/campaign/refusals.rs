@@ -85,7 +85,9 @@ impl Campaign<'_> {
         let observations: Vec<_> = evaluated.map(|known| &known.evaluated.observation).collect();
         let (all, generation) = (observations.len(), self.state.next_generation());
         let targets = Trouble::of(observations.iter().map(|each| (*each, &each.target)));
-        let references = Trouble::of(observations.iter().map(|each| (*each, &each.reference)));
+        let asked = observations.iter().map(|each| (*each, &each.reference)).filter(|(_, run)| !run.is_skipped());
+        // The ladder asks the reference about the hardest scripts only, so these alone say nothing about it.
+        let references = Trouble::of(asked.clone()).filter(|_| asked.count() == all);
         for (role, trouble) in [("target", targets), ("reference", references)] {
             let Some(Trouble { most, count, words }) = trouble else { continue };
             match most {

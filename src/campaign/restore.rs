@@ -63,7 +63,7 @@ pub(super) fn state(
 ) -> Result<State, CampaignError> {
     let Checkpoint { record, archive } = checkpoint;
     let unfit = |what: &dyn std::fmt::Display| CampaignError::Checkpoint(what.to_string());
-    let mut state = State::knowing(setup);
+    let mut state = State::knowing(setup, recorder.screening());
     state.archive = Archive::decode(archive, Arc::clone(&setup.lines.file_of_slot)).map_err(|error| unfit(&error))?;
     for each in &record.population {
         state.population.push(member(each, setup, recorder)?);

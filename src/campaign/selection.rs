@@ -99,7 +99,12 @@ impl Campaign<'_> {
 
     /// CPU seconds that the search pays for an evaluation.
     pub(super) fn charge(&self, known: &Known) -> f64 {
-        known.evaluated.observation.charged_seconds(self.setup.config.variant.needs())
+        let observation = &known.evaluated.observation;
+        match self.recorder.screening().ladder {
+            // Each step of the ladder.
+            Some(_) => observation.solver_seconds,
+            None => observation.charged_seconds(self.setup.config.variant.needs()),
+        }
     }
 
     fn record_generation(
@@ -117,7 +122,9 @@ impl Campaign<'_> {
         let alive: rustc_hash::FxHashSet<u32> = self.state.population.iter().map(|member| member.known.id()).collect();
         let similarities = self.state.similarities.end_generation(|id| alive.contains(&id));
         self.recorder.generation(rows, row, &similarities, spent)?;
-        self.recorder.checkpoint(&restore::checkpoint(&self.state))?;
+        if self.recorder.is_checkpoint_due() || self.reason_to_stop().is_some() {
+            self.recorder.checkpoint(&restore::checkpoint(&self.state))?;
+        }
         Ok(())
     }
 
@@ -212,7 +219,7 @@ impl Campaign<'_> {
             Candidate {
                 cell: Cell::of(&evaluated.individual.script, evaluated.complexity),
                 quality: Quality {
-                    slow: known.is_slow(config.limit) && !is_known,
+                    slow: known.is_slow((config.limit, self.state.slow_after)) && !is_known,
                     // Eq. 1 is the target's time and its lead.
                     lead: ((evaluated.t_score - known.target_seconds(config.limit)) / limit).min(most),
                     rarity: if config.variant.uses_coverage() { *coverage_score } else { 0.0 },

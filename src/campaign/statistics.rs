@@ -34,7 +34,7 @@ pub fn hypervolume_of(members: impl Iterator<Item = (f64, u64, u64)>, limit: Dur
 pub(super) fn pareto_front(population: &[Member], limit: Duration) -> Vec<usize> {
     let objectives: Vec<Objectives> = population
         .iter()
-        .map(|member| member.known.objectives(member.coverage_score, limit, Variant::Default, false))
+        .map(|member| member.known.objectives(member.coverage_score, (limit, limit), Variant::Default, false))
         .collect();
     fast_non_dominated_sort(&objectives).into_iter().next().unwrap_or_default()
 }
@@ -85,7 +85,7 @@ pub(super) fn generation_row(state: &State, config: &Config, rows: &[EvaluationR
         total_lines: state.archive.covered_lines() as u64,
         mean_crowding: (!crowding.is_empty()).then(|| crowding.iter().sum::<f64>() / crowding.len() as f64),
         hypervolume: hypervolume_of_population(population, config.limit),
-        timeouts: timeouts(population, config.limit),
+        timeouts: timeouts(population, state.slow_after),
         candidates: state.totals.candidates,
         solver_seconds: state.totals.solver_seconds,
         charged_seconds: state.totals.charged_seconds,

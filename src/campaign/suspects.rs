@@ -18,6 +18,10 @@ impl Campaign<'_> {
             let evaluated = &known.evaluated;
             let (target, reference) = (&evaluated.observation.target.answer, &evaluated.observation.reference.answer);
             let Some(suspicion) = Suspicion::of(target, reference) else { continue };
+            // The ladder leaves the reference out after a `sat` only if the model holds.
+            if suspicion == Suspicion::UnseenModel && evaluated.observation.reference.is_skipped() {
+                continue;
+            }
             let individual = &evaluated.individual;
             let class = class_of(&individual.script);
             if !self.recorder.wants_suspect(suspicion, &class) {
@@ -34,7 +38,7 @@ impl Campaign<'_> {
                 generation: individual.generation,
                 suspicion,
                 target_result: target.name().to_owned(),
-                reference_result: reference.name().to_owned(),
+                reference_result: evaluated.observation.reference.result().to_owned(),
                 class,
             };
             self.recorder.suspect(&row, &text)?;

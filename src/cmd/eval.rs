@@ -20,8 +20,11 @@ pub struct Args {
     #[arg(value_name = "FILE")]
     file: PathBuf,
     /// What a solver printed for (get-model) or (get-value …); - is standard input
-    #[arg(long, value_name = "FILE")]
-    model: PathBuf,
+    #[arg(long, value_name = "FILE", required_unless_present = "search")]
+    model: Option<PathBuf>,
+    /// Search for a model among small values, and print sat with it, or unknown
+    #[arg(long, conflicts_with_all = ["model", "json", "dialect"])]
+    search: bool,
     /// How the model's string literals are read: smtlib-2.5 or smtlib-2.6 [default: found out from both texts]
     #[arg(long)]
     dialect: Option<Dialect>,
@@ -37,7 +40,7 @@ impl Args {
     fn request(&self, verbose: u8) -> EvalRequest {
         EvalRequest {
             file: self.file.clone(),
-            model: self.model.clone(),
+            model: self.model.clone().unwrap_or_default(),
             dialect: self.dialect,
             theory: self.theory.clone(),
             json: self.json,
@@ -51,7 +54,7 @@ impl Args {
 /// # Errors
 /// A file that cannot be read, or that is no script or no model.
 pub fn run(args: &Args, verbose: u8, out: &mut dyn Write) -> anyhow::Result<()> {
-    let report = job::run(&args.request(verbose))?;
+    let report = if args.search { job::search(&args.file, &args.theory)? } else { job::run(&args.request(verbose))? };
     // A reader that closes the pipe early, such as `head`, is no error.
     match out.write_all(&report) {
         Err(error) if error.kind() != std::io::ErrorKind::BrokenPipe => Err(error.into()),

@@ -1,10 +1,13 @@
 //! `fuzz`: one campaign — new, resumed, or replayed.
 
+mod added;
+
 use std::io::Write;
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+pub(crate) use added::Added;
 use anyhow::Context;
 
 use crate::config::{
@@ -14,7 +17,7 @@ use crate::config::{
 use crate::evaluate::Fusion;
 use crate::exit::Status;
 use crate::generator;
-use crate::job::fuzz::{self as job, Afterwards, Asked, Course};
+use crate::job::fuzz::{self as job, Afterwards, Asked, Course, ScreeningAsked};
 use crate::job::patterns::patterns_at;
 use crate::job::place::first_free;
 use crate::number::{positive, whole};
@@ -55,7 +58,8 @@ pub struct FuzzArgs {
     /// The known solver that an executable target is like, NAME or NAME@VERSION [default: what its --version says]
     #[arg(long, value_name = "NAME", requires = "target", help_heading = SOLVERS)]
     pub like: Option<String>,
-    /// The solver that its times are compared with [default: cvc4]
+    /// The solver that its times are compared with. May be repeated: the first answer counts. Beside a solver,
+    /// small-models lets the built-in evaluator search for a model [default: cvc4]
     #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
     pub reference: Option<String>,
     /// The instrumented build of the target, or "none" [default: NAME-gcov at the target's version, if there is one]
@@ -226,13 +230,16 @@ impl FuzzArgs {
         Ok(settings)
     }
 
-    fn asked(&self) -> anyhow::Result<Asked<'_>> {
+    fn asked(&self, added: &Added) -> anyhow::Result<Asked<'_>> {
         let file = self.config.as_deref().map(Settings::read).transpose()?.unwrap_or_default();
-        let settings = self.settings()?.or(file);
+        let (reference, further_references) = added.references(self.config.as_deref())?;
+        let ours = self.settings()?;
+        let settings = Settings { reference: reference.or(ours.reference.clone()), ..ours }.or(file);
         // A run that is resumed goes on as it began.
         let unless = if self.resume.is_some() { Settings::default() } else { settings.unless_told() };
         Ok(Asked {
             settings: settings.or(unless),
+            screening: ScreeningAsked { further_references, ladder: !added.no_ladder, small: true },
             profiles: self.profiles.as_deref(),
             jobs: self.jobs().get(),
             reserve: self.afterwards().reserve(!self.no_confirm),
@@ -240,11 +247,11 @@ impl FuzzArgs {
     }
 
     /// What is to be done; a new record goes to `out`.
-    fn course<'a>(&'a self, out: &'a Path) -> anyhow::Result<Course<'a>> {
+    fn course<'a>(&'a self, added: &Added, out: &'a Path) -> anyhow::Result<Course<'a>> {
         Ok(match (&self.resume, &self.replay) {
-            (Some(root), _) => Course::Resumed(self.asked()?, root),
+            (Some(root), _) => Course::Resumed(self.asked(added)?, root),
             (None, Some(root)) => Course::Replayed(root, out),
-            (None, None) => Course::New(self.asked()?, out),
+            (None, None) => Course::New(self.asked(added)?, out),
         })
     }
 
@@ -268,8 +275,17 @@ impl FuzzArgs {
 /// # Errors
 /// When the user asks for what cannot be had, a solver is missing, or results cannot be written.
 pub fn run(args: &FuzzArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+    run_with((args, &Added::default()), interrupt, output)
+}
+
+/// The same, with the options that [`FuzzArgs`] has no fields for.
+pub(crate) fn run_with(
+    (args, added): (&FuzzArgs, &Added),
+    interrupt: &Interrupt,
+    output: &mut dyn Write,
+) -> anyhow::Result<Status> {
     let out = args.out.clone().unwrap_or_else(|| first_free("runs/fuzz"));
-    let fuzzed = job::run(|| args.course(&out), &args.afterwards(), interrupt)?;
+    let fuzzed = job::run(|| args.course(added, &out), &args.afterwards(), interrupt)?;
     fuzzed.print(args.json, output).context("cannot write the summary")?;
     Ok(match () {
         () if fuzzed.is_interrupted => Status::Interrupted,

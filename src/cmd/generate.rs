@@ -2,12 +2,14 @@
 
 mod layered;
 
+use clap::builder::PossibleValuesParser;
+
 use super::batch::{BatchArgs, unknown};
 use super::closing::close_scripts;
 use crate::generator::parameters::probability;
 use crate::generator::stringfuzz::{Concats, Equality, Lengths, Overlaps, RandomAst, RandomText, Recipe, Regex};
-use crate::generator::{Layered, Parameters, StringGenerator, Swarm};
-use crate::job::generate::{fragment, write, write_texts};
+use crate::generator::{Layered, Parameters, STRINGS, StringGenerator, Swarm, names};
+use crate::job::generate::{fragment, write, write_small, write_texts};
 use crate::smtlib::dialect::Dialect;
 use layered::LayeredKind;
 
@@ -37,6 +39,15 @@ enum Kind {
     Strings(StringsArgs),
     /// Random scripts, each with its own choice of operators, variables and depth, or one of StringFuzz's
     Swarm,
+    /// All small scripts of a logic, those with the fewest symbols first
+    Small {
+        /// What they are about; the logic follows from it
+        #[arg(long, value_name = "NAME", default_value = STRINGS, value_parser = PossibleValuesParser::new(names()))]
+        generator: String,
+        /// Leave out scripts with a known defect: a file of patterns, or an earlier run or triage; may be repeated
+        #[arg(long, value_name = "PATH")]
+        known: Vec<std::path::PathBuf>,
+    },
     /// StringFuzz: one deeply nested concatenation
     StringfuzzConcats(Concats),
     /// StringFuzz: variables of given lengths
@@ -127,6 +138,7 @@ fn write_all(args: &Args) -> anyhow::Result<()> {
             return write(&batch, dialect, &generator);
         }
         Kind::Swarm => return write(&batch, dialect, &Swarm::new(&fragment(dialect), batch.seed)),
+        Kind::Small { generator, known } => return write_small(&batch, dialect, generator, known),
         Kind::StringfuzzRandomText(text) => return write_texts(&batch, text),
         Kind::Layered(LayeredKind { preset, parameters }) => {
             // These logics are spelled alike in all dialects, but for the names of operators of strings.

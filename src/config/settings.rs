@@ -248,7 +248,7 @@ impl Settings {
 
 /// Whether a solver that is asked for is another than the run's. A name without a version means the version that the run
 /// began with.
-fn is_another(asked: Option<&str>, run: &str) -> bool {
+pub(crate) fn is_another(asked: Option<&str>, run: &str) -> bool {
     let Some(asked) = asked else { return false };
     match (SolverSpec::parse(asked), SolverSpec::parse(run)) {
         (Ok(asked), Ok(run)) => asked != SolverSpec { version: asked.version.as_ref().and(run.version), ..run },

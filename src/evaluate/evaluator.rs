@@ -3,7 +3,7 @@
 use std::io;
 use std::time::Duration;
 
-use super::individual::{Individual, Observation, Timed};
+use super::individual::{Individual, Observation, Screened, Timed};
 use super::observed::{Observe, Observed};
 use super::runtime::is_valid;
 use super::written::{text_for, undecided_operator};
@@ -116,6 +116,20 @@ pub trait Evaluate: Sync {
     /// As [`Evaluate::observe`].
     fn glance(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Observation, EvaluateError> {
         self.observe(individual, interrupt)
+    }
+
+    /// What a campaign asks for: [`Evaluate::glance`] if a known defect occurs in the script, else [`Evaluate::observe`].
+    ///
+    /// # Errors
+    /// As [`Evaluate::observe`].
+    fn screen(
+        &self,
+        individual: &Individual,
+        is_known: bool,
+        interrupt: &Interrupt,
+    ) -> Result<Screened, EvaluateError> {
+        if is_known { self.glance(individual, interrupt) } else { self.observe(individual, interrupt) }
+            .map(Screened::from)
     }
 
     /// The CPU time that target and reference have, at which Eq. 1 clips.

@@ -94,6 +94,54 @@ impl Timed {
         let Run { cpu_seconds, wall_seconds, peak_memory_bytes, .. } = *run;
         Timed { answer, cpu_seconds, wall_seconds, peak_memory_bytes }
     }
+
+    /// A run that the ladder left out.
+    pub(crate) fn skipped() -> Timed {
+        Timed { answer: Answer::Ignored(String::new()), cpu_seconds: 0.0, wall_seconds: 0.0, peak_memory_bytes: 0 }
+    }
+
+    pub(crate) fn is_skipped(&self) -> bool {
+        matches!(&self.answer, Answer::Ignored(text) if text.is_empty())
+    }
+
+    /// Its result in tables.
+    pub(crate) fn result(&self) -> &'static str {
+        if self.is_skipped() { SKIPPED } else { self.answer.name() }
+    }
+}
+
+/// The result of a run that the ladder left out.
+pub(crate) const SKIPPED: &str = "skipped";
+
+/// An observation, and what a ladder of limits adds to it.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Screened {
+    /// What the runs showed.
+    pub observation: Observation,
+    /// The target's count of work in its last run, in its own units; `None` if it printed none.
+    pub work: Option<u64>,
+    /// Which of the run's references the observation is of, from 0.
+    pub reference: usize,
+}
+
+impl Screened {
+    /// Rounds the times to microseconds, which is how the log keeps them.
+    pub(crate) fn new(mut observation: Observation, work: Option<u64>, reference: usize) -> Self {
+        let Observation { target, reference: other, solver_seconds, .. } = &mut observation;
+        let (cpu, wall) =
+            ([&mut target.cpu_seconds, &mut other.cpu_seconds], [&mut target.wall_seconds, &mut other.wall_seconds]);
+        for seconds in cpu.into_iter().chain(wall).chain([solver_seconds]) {
+            *seconds = (*seconds * 1e6).round() / 1e6;
+        }
+        Screened { observation, work, reference }
+    }
+}
+
+impl From<Observation> for Screened {
+    fn from(observation: Observation) -> Self {
+        Screened { observation, work: None, reference: 0 }
+    }
 }
 
 /// Everything that the solver runs of one individual showed.

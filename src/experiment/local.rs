@@ -10,6 +10,7 @@ use std::time::{Duration, Instant};
 
 use super::{ExperimentError, ExperimentFolder, Overview, Phase, Standing};
 use crate::record::RunDirectory;
+use crate::solver::executor::Choice;
 use crate::solver::process::{Command, Exit, Interrupt, Limits, Run, Stopped, run};
 
 /// What runs a task.
@@ -140,6 +141,7 @@ impl Local {
                     .arg(folder.root())
                     .args(["--run", &task.to_string()])
                     .args(&self.worker.arguments)
+                    .env(Choice::VARIABLE, Choice::current().name())
             };
             let attempt = || run(command(), &Limits::wall(f64::INFINITY), interrupt);
             let mut run = attempt()?;

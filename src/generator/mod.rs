@@ -5,6 +5,7 @@ pub mod layered;
 mod literal;
 pub mod parameters;
 pub mod scope;
+pub(crate) mod small;
 pub mod stringfuzz;
 pub mod strings;
 pub mod swarm;

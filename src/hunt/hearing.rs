@@ -11,7 +11,7 @@ use super::source::Case;
 use crate::oracle::OracleError;
 use crate::oracle::correctness::{Finding, Kind, Truth, judge};
 use crate::oracle::model::without_own_options;
-use crate::oracle::prover::Prover;
+use crate::oracle::prover::{Prover, screening};
 use crate::oracle::testimony::Testimony;
 use crate::solver::process::Interrupt;
 
@@ -38,11 +38,22 @@ pub(super) struct Hearing<'a> {
 }
 
 impl Hearing<'_> {
-    /// What all say of a case.
+    /// What all say of a case. Fork servers are asked first; if anybody seems wrong there, only new processes count.
     ///
     /// # Errors
     /// [`OracleError`] if a solver could not be run, or the user interrupted.
     pub(super) fn hear(self, case: &Case) -> Result<Heard, OracleError> {
+        let fast: Vec<&dyn Prover> = self.provers.iter().map(|prover| screening(*prover, self.interrupt)).collect();
+        let screened = Hearing { provers: &fast, ..self }.hear_once(case)?;
+        let is_screened = self.provers.iter().any(|prover| prover.for_screening(self.interrupt).is_some());
+        if screened.found.is_empty() || !is_screened {
+            return Ok(screened);
+        }
+        let heard = self.hear_once(case)?;
+        Ok(Heard { seconds: heard.seconds + screened.seconds, ..heard })
+    }
+
+    fn hear_once(self, case: &Case) -> Result<Heard, OracleError> {
         let testimonies = self.testimonies(case)?;
         let seconds: f64 = testimonies.iter().map(Testimony::seconds).sum();
         let mut heard = Heard { testimonies, seconds, ..Heard::default() };

@@ -11,7 +11,7 @@ use crate::oracle::correctness::Kind;
 use crate::oracle::model::is_question;
 use crate::oracle::prover::{Prover, Question};
 use crate::oracle::testimony::{CrashOn, Testimony};
-use crate::reduce::property::{Judgement, Property, Rigour};
+use crate::reduce::property::{Judgement, Prescreen, Property, Rigour};
 use crate::semantics::model;
 use crate::smtlib::script::Script;
 use crate::solver::answer::Answer;
@@ -36,6 +36,7 @@ pub struct KeptFinding<'a> {
     /// CPU seconds of solvers after which no smaller instance is looked for.
     allowance: f64,
     spent: Mutex<f64>,
+    prescreen: Prescreen,
 }
 
 /// A smaller instance is expected to be answered in five times the CPU time of the one that was found, and in a fifth of a
@@ -65,6 +66,7 @@ impl<'a> KeptFinding<'a> {
             limit,
             allowance: left.map_or(f64::INFINITY, |left| left.as_secs_f64()).min(MOST_LIMITS * limit.as_secs_f64()),
             spent: Mutex::new(0.0),
+            prescreen: Prescreen::default(),
         };
         let opposing = |wanted: &str| {
             let other = found
@@ -131,40 +133,40 @@ impl<'a> KeptFinding<'a> {
     }
 
     /// Whether the guilty solver is wrong about `script` as it was.
-    fn is_wrong(&self, script: &Script, interrupt: &Interrupt) -> Result<bool, OracleError> {
+    fn is_wrong(&self, guilty: &dyn Prover, script: &Script, interrupt: &Interrupt) -> Result<bool, OracleError> {
         Ok(match self.kind {
             Kind::InvalidModel | Kind::SolutionUnsoundness => {
-                self.testimony(self.guilty, script, interrupt)?.model_is_wrong()
+                self.testimony(guilty, script, interrupt)?.model_is_wrong()
             }
             // What is reported is the script itself, which asks for no model.
             Kind::RefutationUnsoundness if !script.is_incremental() => {
-                self.answer(self.guilty, script, interrupt)? == Answer::Unsat
+                self.answer(guilty, script, interrupt)? == Answer::Unsat
             }
             Kind::RefutationUnsoundness => {
                 // An incremental script may be answered wrongly at any of its questions.
-                let testimony = self.testimony(self.guilty, script, interrupt)?;
+                let testimony = self.testimony(guilty, script, interrupt)?;
                 testimony.answers.iter().any(|answer| answer == "unsat")
             }
             Kind::Crash => match &self.crash {
                 Some((message, CrashOn::Script)) => {
-                    matches!(self.answer(self.guilty, script, interrupt)?, Answer::Crash(it) if is_same_crash(&it, message))
+                    matches!(self.answer(guilty, script, interrupt)?, Answer::Crash(it) if is_same_crash(&it, message))
                 }
                 // One that did not come again is kept by nothing: a smaller script that does not show it proves nothing.
                 Some((_, CrashOn::Once)) | None => false,
                 Some((message, on)) => {
-                    let testimony = self.testimony(self.guilty, script, interrupt)?;
+                    let testimony = self.testimony(guilty, script, interrupt)?;
                     testimony.crash().is_some_and(|(it, where_now)| where_now == *on && is_same_crash(it, message))
                 }
             },
             Kind::Disagreement | Kind::Incompleteness => {
-                self.answer(self.guilty, script, interrupt)?.name() == self.answer.name()
+                self.answer(guilty, script, interrupt)?.name() == self.answer.name()
             }
         })
     }
 }
 
 impl Property for KeptFinding<'_> {
-    fn judge(&self, script: &Script, _: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
         // A testimony asks for a model even of a script that asks nothing; what is reported must ask by itself.
         if !script.commands.iter().any(is_question) {
             return Ok(Judgement::Fails);
@@ -173,15 +175,17 @@ impl Property for KeptFinding<'_> {
         if self.witness.as_ref().is_some_and(|witness| witness.carried_to(script).is_none()) {
             return Ok(Judgement::Fails);
         }
-        if !self.is_wrong(script, interrupt)? {
-            return Ok(Judgement::Fails);
-        }
-        if let Some((prover, answer)) = &self.opposed
-            && self.answer(*prover, script, interrupt)? != *answer
-        {
-            return Ok(Judgement::Fails);
-        }
-        Ok(Judgement::Holds)
+        self.prescreen.judge((self.guilty, rigour), interrupt, |rigour| {
+            if !self.is_wrong(rigour.prover(self.guilty, interrupt), script, interrupt)? {
+                return Ok(Judgement::Fails);
+            }
+            if let Some((prover, answer)) = &self.opposed
+                && self.answer(rigour.prover(*prover, interrupt), script, interrupt)? != *answer
+            {
+                return Ok(Judgement::Fails);
+            }
+            Ok(Judgement::Holds)
+        })
     }
 }
 

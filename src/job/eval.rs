@@ -1,11 +1,12 @@
 //! What a script's assertions are under a model, without a solver.
 
 use std::io::Write;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 
 use crate::job::input::{load_theories, read};
+use crate::oracle::model_search;
 use crate::semantics::evaluate::{Evaluator, Open, Outcome};
 use crate::semantics::evidence::{Evidence, evidence};
 use crate::semantics::model;
@@ -102,6 +103,16 @@ pub fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
         }
     }
     Ok(report)
+}
+
+/// Searches for a small model of a file: what is printed of it.
+///
+/// # Errors
+/// A file that cannot be read, or that is no script.
+pub(crate) fn search(file: &Path, theories: &[PathBuf]) -> anyhow::Result<Vec<u8>> {
+    load_theories(theories)?;
+    let script = parse(&read(file)?, &file.display().to_string(), &ParseOptions::default())?;
+    Ok(model_search::answer(&script, &|| false).1.into_bytes())
 }
 
 /// Whether there is anything in a text but white space and comments.

@@ -13,7 +13,7 @@ use crate::coverage::FunctionTable;
 use crate::evaluate::{Fusion, Instrumented, Observe};
 use crate::exit::NotWritten;
 use crate::explain::{Explanation, Growth, Scaling, WhereTime, hot};
-use crate::oracle::prover::InstalledProver;
+use crate::oracle::prover::{InstalledProver, Prover};
 use crate::record::write_atomically;
 use crate::report;
 use crate::smtlib::script::Script;
@@ -169,7 +169,7 @@ impl Explainer {
     pub(super) fn growth(
         &self,
         script: &Script,
-        (target, reference): (&InstalledProver, &InstalledProver),
+        (target, reference): (&InstalledProver, &dyn Prover),
         pool: &rayon::ThreadPool,
         interrupt: &Interrupt,
     ) -> anyhow::Result<Growth> {

@@ -5,6 +5,8 @@ mod afterwards;
 mod bench;
 mod campaign;
 mod old_replay;
+mod roles;
+mod screening;
 mod seeds;
 mod summary;
 mod suspects;
@@ -18,6 +20,7 @@ use crate::record::format::Summary;
 use crate::solver::process::Interrupt;
 pub(crate) use afterwards::Afterwards;
 pub(crate) use campaign::{Asked, begin, resume};
+pub(crate) use screening::ScreeningAsked;
 
 /// What is to be done.
 #[derive(Debug)]

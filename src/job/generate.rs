@@ -1,8 +1,16 @@
 //! Fresh scripts of a generator, many of them.
 
+use std::num::NonZeroUsize;
+use std::path::PathBuf;
+use std::sync::{Mutex, PoisonError};
+
+use anyhow::Context;
+
 use super::batch::Batch;
-use crate::generator::Generator;
+use super::patterns::patterns_at;
+use crate::generator::small::Small;
 use crate::generator::stringfuzz::RandomText;
+use crate::generator::{Generator, STRINGS, logic_of};
 use crate::random::rng_for;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::fragment::Fragment;
@@ -28,6 +36,30 @@ pub fn write(batch: &Batch, dialect: Dialect, generator: &dyn Generator) -> anyh
         generator.generate_into(script, &mut rng_for(batch.seed, 0, number as u32));
         Ok(print_into(text, script, dialect, &options)?)
     })
+}
+
+/// Writes the first scripts of the smallest-first source in which none of the `known` patterns occurs.
+///
+/// # Errors
+/// As [`write()`]; patterns that cannot be read, or that occur in nearly all scripts.
+pub(crate) fn write_small(batch: &Batch, dialect: Dialect, generator: &str, known: &[PathBuf]) -> anyhow::Result<()> {
+    /// After so many scripts in a row with a known pattern, no other is expected.
+    const PATIENCE: usize = 1_000_000;
+    let known = patterns_at(known)?;
+    let logic = logic_of(generator).filter(|_| generator != STRINGS);
+    let fragment = logic.map_or_else(|| fragment(dialect), |logic| fragment(dialect).in_logic(logic));
+    let source = Mutex::new((Small::new(&fragment, batch.seed), 0..));
+    // Each script follows from those before it.
+    Batch { jobs: NonZeroUsize::MIN, ..batch.clone() }.write(
+        || (),
+        |(), number, text| {
+            let (small, places) = &mut *source.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut scripts = places.take(PATIENCE).map_while(|place| small.nth(place));
+            let script = scripts.find(|script| !known.iter().any(|pattern| pattern.occurs(script)));
+            let script = script.with_context(|| format!("only {} small scripts have no known pattern", number - 1))?;
+            Ok(print_into(text, &script, dialect, &PrintOptions::default())?)
+        },
+    )
 }
 
 /// Texts are written as they are, with a line end behind them.

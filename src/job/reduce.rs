@@ -300,7 +300,7 @@ impl Workshop<'_> {
             dialect,
             seed: args.seed,
             most_tests: args.max_tests,
-            trusting: false,
+            trusting: true,
             enough: &|| {
                 show();
                 false

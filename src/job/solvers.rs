@@ -5,7 +5,9 @@ use std::path::Path;
 use std::sync::Arc;
 
 use crate::console::SetupStatus;
+use crate::oracle::model_search;
 use crate::oracle::prover::InstalledProver;
+use crate::oracle::references::Reference;
 use crate::solver::installed::Solver;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::{Profiles, SolverSpec};
@@ -93,4 +95,19 @@ pub(crate) fn verifiers(profiles: &Profiles, cache: &Cache, others: [&Solver; 2]
     found
         .filter(|solver| !others.iter().any(|other| other.label() == solver.label() || other.is_same_as(solver)))
         .collect()
+}
+
+/// The references of these names: the model search, or a solver as `get` finds it.
+///
+/// # Errors
+/// Those of `get`.
+pub(crate) fn further_references(
+    names: &[String],
+    get: impl Fn(&str) -> anyhow::Result<Solver>,
+) -> anyhow::Result<Vec<Reference>> {
+    let reference = |name: &String| match name.as_str() {
+        model_search::NAME => Ok(Reference::ModelSearch),
+        name => Ok(Reference::Solver(Box::new(InstalledProver::new(get(name)?)))),
+    };
+    names.iter().map(reference).collect()
 }

@@ -29,6 +29,10 @@ impl Property for Modulo<'_> {
         self.property.is_provisional()
     }
 
+    fn is_milestone_due(&self) -> bool {
+        self.property.is_milestone_due()
+    }
+
     fn distrust(&self) {
         self.property.distrust();
     }

@@ -6,9 +6,11 @@ pub mod correctness;
 pub mod evidence;
 pub mod machine;
 pub mod model;
+pub(crate) mod model_search;
 pub mod performance;
 pub mod profile;
 pub mod prover;
+pub(crate) mod references;
 #[cfg(test)]
 pub(crate) mod scripted;
 pub mod suspicion;

@@ -35,13 +35,13 @@ pub enum ModelVerdict {
 }
 
 /// The model in an output that begins with `sat`; what a profile makes a solver print after it is none of it.
-pub(super) fn model_in(output: &str) -> &str {
+pub(crate) fn model_in(output: &str) -> &str {
     let printed = output.split_once("sat").map_or("", |(_, rest)| rest).trim();
     expression_length(printed).map_or(printed, |length| &printed[..length])
 }
 
 /// What a printed model of `script` is worth.
-pub(super) fn verdict(printed: &str, script: &Script, dialect: Dialect) -> ModelVerdict {
+pub(crate) fn verdict(printed: &str, script: &Script, dialect: Dialect) -> ModelVerdict {
     let text = if printed.is_empty() { "()" } else { printed };
     let given = match model::read(text, "model", script, dialect) {
         Ok(given) => given,

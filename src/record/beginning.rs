@@ -8,7 +8,7 @@ use super::directory::{RunDirectory, names};
 use super::error::RecordError;
 use super::file::write_atomically;
 use super::format::{Environment, LineTable};
-use crate::config::Config;
+use crate::config::{Config, Screening};
 
 /// The line table within `observations/`.
 const LINES: &str = "lines";
@@ -51,6 +51,34 @@ pub(super) fn write_config(directory: &RunDirectory, config: &Config) -> Result<
     let path = directory.path(names::CONFIG);
     let toml = config.to_toml().map_err(|error| RecordError::damaged(&path, error))?;
     directory.write(names::CONFIG, toml.as_bytes())
+}
+
+/// Records how a run that is about to begin screens; a run that does not has no such file.
+///
+/// # Errors
+/// [`RecordError::Write`].
+pub(crate) fn write_screening(directory: &RunDirectory, screening: &Screening) -> Result<(), RecordError> {
+    let path = directory.path(names::SCREENING);
+    if *screening == Screening::default() {
+        // A run that was killed before it began may have left one.
+        return if path.exists() { fs::remove_file(&path).map_err(RecordError::write(&path)) } else { Ok(()) };
+    }
+    let toml = toml::to_string_pretty(screening).map_err(|error| RecordError::damaged(&path, error))?;
+    directory.write(names::SCREENING, toml.as_bytes())
+}
+
+/// How the run in `root` screens.
+///
+/// # Errors
+/// [`RecordError`].
+pub(crate) fn read_screening(root: &Path) -> Result<Screening, RecordError> {
+    let path = root.join(names::SCREENING);
+    match fs::read_to_string(&path) {
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(Screening::default()),
+        text => {
+            toml::from_str(&text.map_err(RecordError::read(&path))?).map_err(|why| RecordError::damaged(&path, why))
+        }
+    }
 }
 
 /// The line table of a run directory.

@@ -317,7 +317,7 @@ fn write_state(folder: &Path, record: &DefectRecord) -> Result<(), RecordError> 
 fn candidate_report(record: &DefectRecord, instance: &str, runs: &SearchRuns<'_>) -> String {
     format!(
         "# Candidate: {target} gives no answer in {limit} s of CPU time; {reference} says {answer} in {seconds:.3} s\n\n\
-         Found by the search (individual {id}, generation {generation}). {NOT_CONFIRMED}\n\n\
+         Found by the search (individual {id}, generation {generation}), whose times only screen. {NOT_CONFIRMED}\n\n\
          {instance}",
         target = record.target,
         reference = record.reference,

@@ -19,9 +19,11 @@ use super::journal::TOLD;
 use crate::coverage::LineCounts;
 use crate::evaluate::individual::{Evaluated, Observation};
 
+mod compact;
 pub(super) mod scan;
 mod similarities;
 
+pub(crate) use compact::Climbed;
 pub use scan::Damage;
 
 /// How alike two individuals are, by their numbers, the lower first.
@@ -53,6 +55,8 @@ pub struct ObservationLog {
     evaluations: FxHashMap<u128, (u32, Place)>,
     /// The fingerprints of the individuals, by number.
     numbers: FxHashMap<u32, u128>,
+    /// No individual has a higher number, so that most questions about later ones need no search.
+    highest: Option<u32>,
     similarities: FxHashMap<(u32, u32), f64>,
     generations: BTreeMap<u32, u32>,
     stopped: Option<StoppedWithin>,
@@ -95,13 +99,14 @@ impl ObservationLog {
             stopped: None,
             spent: Spent::default(),
             numbers: FxHashMap::default(),
+            highest: None,
             damage: Damage::default(),
         };
         let mut offset = 0;
         loop {
             if let Some(bytes) = scan::frame_at(&log.file, offset)? {
                 let Some((head, body, _)) = frame::decode(&bytes) else { break };
-                let head: FrameHead = serde_json::from_slice(head).map_err(|error| log.damaged(error))?;
+                let (head, _) = compact::decode(head).map_err(|error| log.damaged(error))?;
                 log.note(&head, body, Place { offset, length: bytes.len() })?;
                 offset += bytes.len() as u64;
             } else if let Some(next) = scan::next_frame(&log.file, offset + 1)? {
@@ -127,6 +132,7 @@ impl ObservationLog {
                     *number = UNNUMBERED;
                 }
                 self.evaluations.insert(key, (observation.id, place));
+                self.highest = self.highest.max(Some(observation.id));
             }
             FrameHead::Rebred { generation, first_id, .. } => self.forget_from(*generation, *first_id),
             FrameHead::Generation { generation, offspring, .. } => {
@@ -145,6 +151,7 @@ impl ObservationLog {
     /// Forgets what was recorded by numbers: of individuals from one on, and of generations from one on.
     fn forget_from(&mut self, generation: u32, first_id: u32) {
         self.numbers.retain(|id, _| *id < first_id);
+        self.highest = self.highest.min(first_id.checked_sub(1));
         for (id, _) in self.evaluations.values_mut().filter(|(id, _)| *id >= first_id) {
             *id = UNNUMBERED;
         }
@@ -209,7 +216,7 @@ impl ObservationLog {
 
     /// Whether an individual with this number or a later one was evaluated.
     pub fn has_from(&self, id: u32) -> bool {
-        self.evaluations.values().any(|(other, _)| (id..UNNUMBERED).contains(other))
+        self.highest >= Some(id) && self.evaluations.values().any(|(other, _)| (id..UNNUMBERED).contains(other))
     }
 
     /// The recorded evaluation of the individual with this fingerprint.
@@ -217,11 +224,16 @@ impl ObservationLog {
     /// # Errors
     /// [`RecordError::Damaged`] if the record does not hold what was written.
     pub fn find(&self, fingerprint: u128) -> Result<Option<Recorded>, RecordError> {
+        Ok(self.find_climbed(fingerprint)?.map(|(recorded, _)| recorded))
+    }
+
+    /// The same, with what the ladder added to it.
+    pub(crate) fn find_climbed(&self, fingerprint: u128) -> Result<Option<(Recorded, Climbed)>, RecordError> {
         let Some((_, place)) = self.evaluations.get(&fingerprint) else { return Ok(None) };
         let bytes = self.file.read_at(place.offset, place.length)?;
         let (head, body, _) = frame::decode(&bytes).ok_or_else(|| self.damaged("a record has another checksum"))?;
-        let FrameHead::Observation { observation: head, .. } =
-            serde_json::from_slice(head).map_err(|error| self.damaged(error))?
+        let (FrameHead::Observation { observation: head, .. }, climbed) =
+            compact::decode(head).map_err(|error| self.damaged(error))?
         else {
             return Err(self.damaged("a record is no evaluation"));
         };
@@ -233,7 +245,7 @@ impl ObservationLog {
             trace: None,
             solver_seconds: head.solver_seconds,
         };
-        Ok(Some(Recorded { observation, trace_lines: head.trace_lines }))
+        Ok(Some((Recorded { observation, trace_lines: head.trace_lines }, climbed)))
     }
 
     /// The recorded similarity of two individuals.
@@ -267,11 +279,11 @@ impl ObservationLog {
         self.spent
     }
 
-    /// Appends an evaluation, unless it is there.
+    /// Appends an evaluation, unless it is there; in the compact form if the ladder made it.
     pub(super) fn append_evaluation(
         &mut self,
         evaluated: &Evaluated,
-        trace_lines: Option<u64>,
+        (trace_lines, climbed): (Option<u64>, Option<Climbed>),
         spent: Spent,
     ) -> Result<(), RecordError> {
         let individual = &evaluated.individual;
@@ -280,7 +292,12 @@ impl ObservationLog {
         }
         let observation = Box::new(ObservationHead::new(evaluated, trace_lines));
         let counts = evaluated.observation.coverage.as_ref().map(|counts| counts.encode()).unwrap_or_default();
-        self.append(&FrameHead::Observation { spent, observation }, &counts)
+        let Some(climbed) = climbed else {
+            return self.append(&FrameHead::Observation { spent, observation }, &counts);
+        };
+        let bytes = compact::encode((*observation.clone(), individual.fingerprint), climbed, spent);
+        let bytes = bytes.map_err(|error| self.damaged(error))?;
+        self.append_encoded((&FrameHead::Observation { spent, observation }, &bytes), &counts)
     }
 
     /// Appends that from here on the run breeds others than it bred before.
@@ -301,7 +318,11 @@ impl ObservationLog {
             return Ok(());
         }
         let body = self.new_similarities(similarities);
-        self.append(&FrameHead::Generation { spent, generation, offspring }, &body)?;
+        self.append(&FrameHead::Generation { spent, generation, offspring }, &body)
+    }
+
+    /// Makes sure that what was appended survives a power cut.
+    pub(super) fn sync(&self) -> Result<(), RecordError> {
         self.file.sync()
     }
 
@@ -330,9 +351,12 @@ impl ObservationLog {
     }
 
     fn append(&mut self, head: &FrameHead, body: &[u8]) -> Result<(), RecordError> {
-        let offset = self.file.length();
         let json = serde_json::to_vec(head).map_err(|error| self.damaged(error))?;
-        let bytes = frame::encode(&json, body);
+        self.append_encoded((head, &json), body)
+    }
+
+    fn append_encoded(&mut self, (head, encoded): (&FrameHead, &[u8]), body: &[u8]) -> Result<(), RecordError> {
+        let (offset, bytes) = (self.file.length(), frame::encode(encoded, body));
         self.file.append(&bytes)?;
         self.note(head, body, Place { offset, length: bytes.len() })
     }

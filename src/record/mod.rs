@@ -28,6 +28,7 @@ mod traces;
 pub(crate) mod version;
 
 pub use beginning::{read_environment, read_lines, read_seeds};
+pub(crate) use beginning::{read_screening, write_screening};
 pub use checkpoint::Checkpoint;
 pub(crate) use copy::copy_search;
 pub(crate) use defects::INSTANCE;
@@ -39,7 +40,9 @@ pub use error::RecordError;
 pub use file::{can_write, write_atomically};
 pub use journal::{Journal, TOLD};
 pub use lessons::{Lesson, read_lessons};
+pub(crate) use log::Climbed;
 pub use log::{Damage, ObservationLog, Recorded, Similarities, StoppedWithin};
+pub(crate) use reader::each_row;
 pub(crate) use reader::read_sound_rows;
 pub use reader::{
     DefectRun, RecordedDefect, read_defects, read_json, read_last_row, read_members, read_population, read_rows,

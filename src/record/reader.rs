@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::{Read, Seek, SeekFrom};
+use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 
 use serde::Deserialize;
@@ -13,7 +14,7 @@ use super::defects::{INSTANCE, RUNS, STATE};
 use super::directory::names;
 use super::error::RecordError;
 use super::format::{DefectRecord, DefectState, Summary};
-use super::table::Row;
+use super::table::{Row, whole_lines};
 
 /// The rows of a table, by the names of its columns. A last line without its newline, which is being written or was
 /// torn by a kill, is left out; a table that is not there has no rows.
@@ -21,7 +22,7 @@ use super::table::Row;
 /// # Errors
 /// [`RecordError::Read`]; [`RecordError::Damaged`] if a whole row is not of this type.
 pub fn read_rows<R: Row + DeserializeOwned>(path: &Path) -> Result<Vec<R>, RecordError> {
-    rows(path)?.map(|row| row.map_err(|error| RecordError::damaged(path, error))).collect()
+    each_row(path)?.collect()
 }
 
 /// The rows of a table before the first one that is damaged: those that a resumed run keeps.
@@ -29,13 +30,30 @@ pub(crate) fn read_sound_rows<R: Row + DeserializeOwned>(path: &Path) -> Result<
     Ok(rows(path)?.map_while(Result::ok).collect())
 }
 
+/// The rows of a table one after the other, for one that may be too large for memory. As [`read_rows`] otherwise.
+pub(crate) fn each_row<R: Row + DeserializeOwned>(
+    path: &Path,
+) -> Result<impl Iterator<Item = Result<R, RecordError>>, RecordError> {
+    Ok(rows(path)?.map(move |row| row.map_err(|error| RecordError::damaged(path, error))))
+}
+
 fn rows<R: DeserializeOwned>(path: &Path) -> Result<impl Iterator<Item = csv::Result<R>>, RecordError> {
-    let mut content = match fs::read(path) {
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Vec::new(),
-        content => content.map_err(RecordError::read(path))?,
+    let content = |file: fs::File| {
+        let part = |offset, length| {
+            let mut bytes = vec![0; length];
+            // A resumed run may cut the table meanwhile.
+            file.read_at(&mut bytes, offset).map(|_| bytes)
+        };
+        let whole = whole_lines(file.metadata()?.len(), part)?;
+        Ok(file.take(whole))
     };
-    content.truncate(content.iter().rposition(|byte| *byte == b'\n').map_or(0, |newline| newline + 1));
-    Ok(csv::ReaderBuilder::new().flexible(true).from_reader(std::io::Cursor::new(content)).into_deserialize())
+    let content = match fs::File::open(path).and_then(content) {
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => None,
+        content => Some(content.map_err(RecordError::read(path))?),
+    };
+    Ok(content
+        .into_iter()
+        .flat_map(|content| csv::ReaderBuilder::new().flexible(true).from_reader(content).into_deserialize()))
 }
 
 /// Bytes at the end of a table in which its last whole row is looked for: far above the longest row of numbers.

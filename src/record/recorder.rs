@@ -1,8 +1,10 @@
 //! What a campaign writes, in the order in which it has to be written to survive a kill at any moment.
 
+mod evaluations;
 mod generations;
 
 use std::collections::BTreeMap;
+use std::time::Instant;
 
 use super::beginning;
 use super::checkpoint::Checkpoint;
@@ -22,8 +24,7 @@ use super::suspects::SuspectStore;
 use super::table::Table;
 use super::traces::TraceStore;
 use super::version;
-use crate::config::Config;
-use crate::evaluate::individual::Evaluated;
+use crate::config::{Config, Screening};
 use crate::oracle::performance::RunRow;
 use crate::oracle::suspicion::Suspicion;
 
@@ -46,6 +47,11 @@ pub struct Recorder {
     scripts: ScriptLog,
     /// Where the rows of the current generation begin in `evaluations.csv`.
     generation_start: u64,
+    /// The target's counts of work in that generation, by individual.
+    work: BTreeMap<u32, u64>,
+    screening: Screening,
+    /// When the last checkpoint was written.
+    checkpointed: Option<Instant>,
 }
 
 impl Recorder {
@@ -103,8 +109,13 @@ impl Recorder {
     /// Opens the record as it is.
     pub(crate) fn open(directory: RunDirectory) -> Result<Self, RecordError> {
         let observations = directory.path(names::OBSERVATIONS);
-        let evaluations = Table::open(&directory.path(names::EVALUATIONS))?;
+        let screening = beginning::read_screening(directory.root())?;
+        let further = if screening.ladder.is_some() { &evaluations::OF_THE_LADDER[..] } else { &[] };
+        let evaluations = Table::with_columns(&directory.path(names::EVALUATIONS), further)?;
         Ok(Recorder {
+            screening,
+            work: BTreeMap::new(),
+            checkpointed: None,
             log: ObservationLog::open(&observations.join(OBSERVATION_LOG))?,
             generations: Table::open(&directory.path(names::GENERATIONS))?,
             traces: TraceStore::open(&observations.join(TRACES))?,
@@ -121,6 +132,11 @@ impl Recorder {
     /// The run directory.
     pub fn directory(&self) -> &RunDirectory {
         &self.directory
+    }
+
+    /// How the run screens its scripts.
+    pub(crate) fn screening(&self) -> &Screening {
+        &self.screening
     }
 
     /// Ends the recording, and keeps the lock.
@@ -150,34 +166,6 @@ impl Recorder {
         Ok(())
     }
 
-    /// The fingerprints of all individuals with numbers below `id`, in no particular order: those whose evaluations the
-    /// log has lost are in `evaluations.csv`.
-    ///
-    /// # Errors
-    /// [`RecordError`] if that cannot be read.
-    pub fn fingerprints_before(&self, id: u32) -> Result<Vec<u128>, RecordError> {
-        let mut found: Vec<u128> = self.log.fingerprints_before(id).collect();
-        if found.len() < id as usize {
-            let rows: Vec<EvaluationRow> = super::reader::read_rows(&self.directory.path(names::EVALUATIONS))?;
-            let lost = rows.iter().filter(|row| row.id < id);
-            found.extend(lost.filter_map(|row| u128::from_str_radix(&row.fingerprint, 16).ok()));
-        }
-        Ok(found)
-    }
-
-    /// Records an evaluation that was lost and is made again; its row is there.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn evaluation_again(&mut self, evaluated: &Evaluated, spent: Spent) -> Result<Option<u64>, RecordError> {
-        let lines = evaluated.observation.trace.as_ref().map(|trace| trace.len());
-        if let Some(trace) = &evaluated.observation.trace {
-            self.traces.save(evaluated.individual.id.0, trace)?;
-        }
-        self.log.append_evaluation(evaluated, lines, spent)?;
-        Ok(lines)
-    }
-
     /// Records that the run breeds others than it bred before, from this generation and this individual on.
     ///
     /// # Errors
@@ -195,25 +183,6 @@ impl Recorder {
     /// The suspicions so far.
     pub fn defects(&self) -> &DefectStore {
         &self.defects
-    }
-
-    /// The rows of `evaluations.csv` from here on belong to a new generation.
-    pub fn begin_generation(&mut self) {
-        self.generation_start = self.evaluations.position();
-    }
-
-    /// Records an evaluation as it ends. One that the log holds already gets its row again, and no more.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`]; earlier records stay.
-    pub fn evaluation(&mut self, evaluated: &Evaluated, row: &EvaluationRow, spent: Spent) -> Result<(), RecordError> {
-        let individual = &evaluated.individual;
-        if let (Some(trace), false) = (&evaluated.observation.trace, self.log.contains(individual.fingerprint)) {
-            // Before the log knows of the evaluation: what the log knows must have its trace.
-            self.traces.save(individual.id.0, trace)?;
-        }
-        self.log.append_evaluation(evaluated, row.trace_lines, spent)?;
-        self.evaluations.append(row)
     }
 
     /// Saves a candidate.

@@ -116,6 +116,11 @@ impl ScriptLog {
         let (offset, bytes) = (self.file.length(), frame::encode(&head, &body));
         self.file.append(&bytes)?;
         self.note(generation, Place { offset, length: bytes.len() });
+        Ok(())
+    }
+
+    /// Makes sure that what was appended survives a power cut.
+    pub(super) fn sync(&self) -> Result<(), RecordError> {
         self.file.sync()
     }
 }

@@ -29,15 +29,18 @@ impl<R: Row> Table<R> {
     /// # Errors
     /// [`RecordError`] if the file cannot be read or written.
     pub fn open(path: &Path) -> Result<Self, RecordError> {
+        Self::with_columns(path, &[])
+    }
+
+    /// The same, where a new table has these columns behind those of its rows.
+    pub(super) fn with_columns(path: &Path, further: &[&str]) -> Result<Self, RecordError> {
         let mut file = AppendFile::open(path)?;
-        let length = usize::try_from(file.length()).unwrap_or(usize::MAX);
-        let content = file.read_at(0, length)?;
-        let whole = content.iter().rposition(|byte| *byte == b'\n').map_or(0, |newline| newline + 1);
-        if whole < content.len() {
-            file.truncate(whole as u64)?;
+        let whole = whole_lines(file.length(), |offset, length| file.read_at(offset, length))?;
+        if whole < file.length() {
+            file.truncate(whole)?;
         }
         if whole == 0 {
-            file.append((R::COLUMNS.join(",") + "\n").as_bytes())?;
+            file.append(([R::COLUMNS, further].concat().join(",") + "\n").as_bytes())?;
         }
         Ok(Table { file, rows: PhantomData })
     }
@@ -56,8 +59,8 @@ impl<R: Row> Table<R> {
         self.file.append(&line)
     }
 
-    /// Replaces all rows from a position on.
-    pub(super) fn replace_from(&mut self, position: u64, rows: &[R]) -> Result<(), RecordError> {
+    /// Replaces all rows from a position on. A row is an `R`, or an `R` and its further columns.
+    pub(super) fn replace_from(&mut self, position: u64, rows: &[impl Serialize]) -> Result<(), RecordError> {
         let lines = lines(rows, self.file.path())?;
         self.file.overwrite_from(position, &lines)
     }
@@ -67,9 +70,8 @@ impl<R: Row> Table<R> {
     where
         R: DeserializeOwned,
     {
-        let length = usize::try_from(self.file.length()).unwrap_or(usize::MAX);
-        let content = self.file.read_at(0, length)?;
-        let mut reader = csv::Reader::from_reader(content.as_slice());
+        let content = std::fs::File::open(self.file.path()).map_err(RecordError::read(self.file.path()))?;
+        let mut reader = csv::Reader::from_reader(content);
         let mut kept = 0;
         let mut record = csv::StringRecord::new();
         let headers = reader.headers().map_err(|error| RecordError::damaged(self.file.path(), error))?.clone();
@@ -86,6 +88,20 @@ impl<R: Row> Table<R> {
         self.file.truncate(end)?;
         Ok(kept)
     }
+}
+
+/// How many bytes of a file of this length are whole lines. `read` gives a part of it; only its end is read.
+pub(super) fn whole_lines<E>(length: u64, read: impl Fn(u64, usize) -> Result<Vec<u8>, E>) -> Result<u64, E> {
+    const STRETCH: u64 = 1 << 16;
+    let mut end = length;
+    while end > 0 {
+        let start = end.saturating_sub(STRETCH);
+        if let Some(newline) = memchr::memrchr(b'\n', &read(start, (end - start) as usize)?) {
+            return Ok(start + newline as u64 + 1);
+        }
+        end = start;
+    }
+    Ok(0)
 }
 
 /// Writes a whole table.

@@ -4,9 +4,11 @@ mod answer;
 mod command;
 mod meter;
 mod opposed;
+mod prescreen;
 mod slow;
 
 use crate::oracle::OracleError;
+use crate::oracle::prover::{Prover, screening};
 use crate::smtlib::script::Script;
 use crate::solver::process::Interrupt;
 
@@ -14,6 +16,7 @@ pub use answer::{CRASH_MARGIN, CRASH_PATIENCE, Keeps, KeptAnswer, RunLimit};
 pub use command::ExitCode;
 pub use meter::{Meter, Spent};
 pub use opposed::Opposed;
+pub(crate) use prescreen::Prescreen;
 pub use slow::{Robustness, Slow, SlowSettings, not_quick, refusal};
 
 /// How hard a property is looked at.
@@ -25,6 +28,13 @@ pub enum Rigour {
     Whole,
     /// As the input is judged: it need not be more than the user says it is.
     Input,
+}
+
+impl Rigour {
+    /// Who is asked in place of `prover`: a look is no evidence, so a fork server may make it.
+    pub(crate) fn prover<'a>(self, prover: &'a dyn Prover, interrupt: &Interrupt) -> &'a dyn Prover {
+        if self == Rigour::Look { screening(prover, interrupt) } else { prover }
+    }
 }
 
 /// What became of one candidate.
@@ -48,6 +58,11 @@ pub trait Property: Sync {
 
     /// Whether a look may be wrong where the whole is right.
     fn is_provisional(&self) -> bool {
+        false
+    }
+
+    /// Whether looks have cost so much since the last milestone that a search which trusts them should make one.
+    fn is_milestone_due(&self) -> bool {
         false
     }
 

@@ -113,6 +113,10 @@ impl<'a> Search<'a> {
         self.trusting
     }
 
+    pub(super) fn is_milestone_due(&self) -> bool {
+        self.property.is_milestone_due()
+    }
+
     /// The smallest script so far.
     pub fn best(&self) -> &Script {
         &self.best

@@ -71,9 +71,9 @@ impl Search<'_> {
         Ok(())
     }
 
-    /// A milestone on the way, unless looks are trusted. Returns whether all that was accepted stands.
+    /// A milestone on the way, unless looks are trusted and none is due. Returns whether all that was accepted stands.
     fn milestone(&mut self) -> Result<bool, Stop> {
-        if self.is_trusting() { Ok(true) } else { self.settle() }
+        if self.is_trusting() && !self.is_milestone_due() { Ok(true) } else { self.settle() }
     }
 
     fn by_levels(&mut self, freedom: Freedom) -> Result<(), Stop> {

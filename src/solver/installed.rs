@@ -1,52 +1,23 @@
 //! A solver ready to run: a profile at one version, found on this machine.
 
+mod same_file;
+
 use std::ffi::OsString;
-use std::fs::{self, File};
-use std::io::{self, BufRead, BufReader};
 use std::os::fd::{OwnedFd, RawFd};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+pub use same_file::is_same_file;
 
 use super::answer::Answer;
-use super::process::{Command, Interrupt, Limits, ProcessError, Run, Scratch, Stopped, run};
+use super::executor::{self, Executor, NewProcess, Task};
+use super::process::{Command, Interrupt, Limits, Pause, ProcessError, Run, SCRIPT, Stopped};
 use super::profile::{CounterSource, Profile, SolverSpec, Version};
 use super::provision::Installed;
 use super::tactic;
 
 /// The number under which a solver finds its trace pipe.
 pub const TRACE_DESCRIPTOR: RawFd = 9;
-/// The script's name in the scratch folder: short and fixed, because some solvers print it in their messages.
-const INSTANCE: &str = "instance.smt2";
-
-/// Whether two paths are one program: the same file, or files of the same content. Of scripts the content says little: what
-/// they run may depend on where they are.
-pub fn is_same_file(one: &Path, other: &Path) -> bool {
-    if let (Ok(one), Ok(other)) = (fs::canonicalize(one), fs::canonicalize(other))
-        && one == other
-    {
-        return true;
-    }
-    let length = |path: &Path| fs::metadata(path).ok().filter(fs::Metadata::is_file).map(|it| it.len());
-    length(one).is_some() && length(one) == length(other) && has_same_content(one, other).unwrap_or(false)
-}
-
-fn has_same_content(one: &Path, other: &Path) -> io::Result<bool> {
-    let (mut one, mut other) = (BufReader::new(File::open(one)?), BufReader::new(File::open(other)?));
-    if one.fill_buf()?.starts_with(b"#!") {
-        return Ok(false);
-    }
-    loop {
-        let (ours, theirs) = (one.fill_buf()?, other.fill_buf()?);
-        let length = ours.len().min(theirs.len());
-        if length == 0 {
-            return Ok(ours.is_empty() && theirs.is_empty());
-        }
-        if ours[..length] != theirs[..length] {
-            return Ok(false);
-        }
-        one.consume(length);
-        other.consume(length);
-    }
-}
 
 /// A solver of known version, ready to run.
 #[derive(Clone, Debug)]
@@ -61,6 +32,7 @@ pub struct Solver {
     pub executable: PathBuf,
     /// Folders of the shared libraries that it needs, besides the system's.
     libraries: Vec<PathBuf>,
+    executor: Arc<dyn Executor>,
 }
 
 /// How one run differs from the plain one.
@@ -109,7 +81,27 @@ impl Solver {
     /// A solver from what is known of it.
     pub(super) fn new(spec: SolverSpec, profile: Profile, installed: Installed) -> Self {
         let Installed { executable, version, libraries } = installed;
-        Solver { spec, profile, version, executable, libraries }
+        Solver { spec, profile, version, executable, libraries, executor: Arc::new(NewProcess) }
+    }
+
+    /// The same solver for screening: its runs are children of a fork server, if a check shows that they behave as new
+    /// processes do. Their times lack the solver's start, so they are no evidence. The servers end with the last clone.
+    #[must_use]
+    pub fn for_screening(&self, interrupt: &Interrupt) -> Solver {
+        if self.is_served() {
+            return self.clone();
+        }
+        Solver { executor: executor::fastest(self, interrupt), ..self.clone() }
+    }
+
+    /// Whether its runs are children of a fork server.
+    pub fn is_served(&self) -> bool {
+        self.executor.forks()
+    }
+
+    /// The command that prints how much work it has done, in the units of its soft limit; none if it has no such command.
+    pub(crate) fn work_question(&self) -> Option<&'static str> {
+        self.profile.soft_limit.iter().any(|it| it == "rlimit={limit}").then_some("(get-info :rlimit)")
     }
 
     /// The name with version and options, as records and tables show it: `z3@4.8.10 rewriter.flat=false`.
@@ -126,7 +118,7 @@ impl Solver {
 
     /// Whether this is the same program with the same arguments, whatever the two are called.
     pub fn is_same_as(&self, other: &Solver) -> bool {
-        let arguments = |solver: &Solver| solver.command(Path::new(INSTANCE), None).arguments;
+        let arguments = |solver: &Solver| solver.command(Path::new(SCRIPT), None).arguments;
         self.spec.tactic() == other.spec.tactic()
             && arguments(self) == arguments(other)
             && is_same_file(&self.executable, &other.executable)
@@ -219,6 +211,17 @@ impl Solver {
         interrupt: &Interrupt,
         options: RunOptions,
     ) -> Result<(Answer, Run), ProcessError> {
+        self.solve_pausing(text, (limits, None), interrupt, options)
+    }
+
+    /// The same, with a pause if there is one.
+    pub(crate) fn solve_pausing(
+        &self,
+        text: &str,
+        limits: (&Limits, Option<Pause<'_>>),
+        interrupt: &Interrupt,
+        options: RunOptions,
+    ) -> Result<(Answer, Run), ProcessError> {
         let again = options.again();
         let first = self.solve_once(text, limits, interrupt, options)?;
         match again.filter(|_| first.0 == Answer::Killed && !interrupt.is_set()) {
@@ -234,20 +237,12 @@ impl Solver {
     fn solve_once(
         &self,
         text: &str,
-        limits: &Limits,
+        (limits, pause): (&Limits, Option<Pause<'_>>),
         interrupt: &Interrupt,
         options: RunOptions,
     ) -> Result<(Answer, Run), ProcessError> {
-        let mut scratch = Scratch::new()?;
-        let text = &*tactic::asked(text, self.spec.tactic());
-        scratch.write(INSTANCE, with_epilogue(text, &self.profile.epilogue).as_bytes())?;
-        let mut command = self.command_with(Path::new(INSTANCE), options).in_folder(scratch.path());
-        if self.profile.instrumented.is_some() {
-            // Where the compiler's own coverage runtime writes, should it be linked in; before the options' variables,
-            // which may say otherwise.
-            command.environment.insert(0, ("GCOV_PREFIX".into(), scratch.path().into()));
-        }
-        let run = run(command, limits, interrupt)?;
+        let text = &self.as_asked(text);
+        let run = self.executor.execute(Task { pause, ..self.task(text, options) }, limits, interrupt)?;
         let answer = match self.ignored_in(&run) {
             Some(text) if run.stopped != Some(Stopped::Interrupted) => Answer::Ignored(text.clone()),
             _ => Answer::with_crashes(&run, &self.profile.crashes),
@@ -257,6 +252,17 @@ impl Solver {
 }
 
 impl Solver {
+    /// The script with the solver's tactic and epilogue.
+    pub(super) fn as_asked(&self, text: &str) -> String {
+        with_epilogue(&tactic::asked(text, self.spec.tactic()), &self.profile.epilogue)
+    }
+
+    /// The run on a script as it is asked.
+    pub(super) fn task<'a>(&self, script: &'a str, options: RunOptions) -> Task<'a> {
+        let command = self.command_with(Path::new(SCRIPT), options);
+        Task { command, script, writes_coverage: self.profile.instrumented.is_some(), pause: None }
+    }
+
     /// The text in what was printed because of which it is to be ignored, if there is one.
     fn ignored_in(&self, run: &Run) -> Option<&String> {
         if self.profile.ignores.is_empty() {
@@ -336,24 +342,6 @@ mod tests {
         assert_eq!(command(again), command(options));
         let (_reader, writer) = std::io::pipe().expect("pipe");
         assert!(RunOptions { trace: Some(writer.into()), ..Default::default() }.again().is_none());
-    }
-
-    #[test]
-    fn copies_of_a_program_are_one_program_and_copies_of_a_script_may_be_two() {
-        let folder = tempfile::tempdir().expect("a folder");
-        let file = |name: &str, text: &str| {
-            let path = folder.path().join(name);
-            fs::write(&path, text).expect("a file");
-            path
-        };
-        let (program, copy, other) = (file("a", "\x7fELF 1"), file("b", "\x7fELF 1"), file("c", "\x7fELF 2"));
-        assert!(is_same_file(&program, &copy) && !is_same_file(&program, &other));
-        let (script, copy) = (file("d", "#!/bin/sh\nexec ./z3"), file("e", "#!/bin/sh\nexec ./z3"));
-        assert!(is_same_file(&script, &script) && !is_same_file(&script, &copy));
-        let link = folder.path().join("link");
-        std::os::unix::fs::symlink(&script, &link).expect("a link");
-        assert!(is_same_file(&script, &link));
-        assert!(!is_same_file(&folder.path().join("nowhere"), &folder.path().join("nowhere else")));
     }
 
     #[test]

@@ -9,4 +9,5 @@ pub mod profile;
 pub mod provision;
 pub mod seed;
 pub mod tactic;
+pub(crate) mod executor;
 pub(crate) mod gcc;

@@ -16,44 +16,36 @@ mod inherited;
 mod interrupt;
 mod oom;
 mod scratch;
+mod server;
 mod shortage;
 mod spawn;
 mod status;
+mod watch;
 
 use std::io;
-use std::os::fd::{AsFd, AsRawFd, OwnedFd, RawFd};
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-use nix::errno::Errno;
-use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
 pub use nix::sys::signal::Signal;
 
 use brand::Brand;
-use capture::Capture;
 use cgroup::Cgroup;
 pub use command::{Command, Limits, Observer};
-use folder::Folder;
 pub use group::Following;
 use group::Group;
 pub use inherited::inherited_limits_below;
 pub use interrupt::Interrupt;
 pub use scratch::Scratch;
+pub(crate) use server::{Fork, NotServed, SCRIPT, Server, servers_cpu_seconds};
 pub use shortage::patiently;
+use watch::Started;
+pub(crate) use watch::{Pause, runs_in_flight};
 
 /// When a run's CPU clocks are looked at first.
 const FIRST_LOOK: Duration = Duration::from_millis(1);
-/// How long a run sleeps at most between two looks at its CPU clocks: the overshoot of the CPU limit, per thread.
-const LONGEST_SLEEP: Duration = Duration::from_millis(20);
-/// The same for a run that only elapsed time limits: there is nothing to overshoot, and looking costs time.
-const LONGEST_REST: Duration = Duration::from_millis(200);
 /// A failed process whose peak resident memory reached this share of its limit failed for lack of memory: allocators
 /// fail somewhat below the limit, because `RLIMIT_AS` counts code, stacks and reserved pages too.
 const MEMORY_OUT_SHARE: f64 = 0.85;
-/// Who ends a whole job (a cluster at its time limit, a closing session) sends its processes the signal one after the
-/// other: how long after a child's death we wait for our own, and how often we look.
-const SAME_SIGNAL_PATIENCE: Duration = Duration::from_millis(500);
-const SAME_SIGNAL_LOOK: Duration = Duration::from_millis(5);
 
 /// How a process ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -188,178 +180,21 @@ pub fn find_program(name: &str) -> Result<PathBuf, ProcessError> {
 /// # Errors
 /// When the process cannot be started or watched. A process that fails, hangs, crashes or is stopped is a [`Run`].
 pub fn run(command: Command, limits: &Limits, interrupt: &Interrupt) -> Result<Run, ProcessError> {
-    let Command { ref program, ref folder, graceful, .. } = command;
-    let program = program.clone();
-    let folder = folder.clone().filter(|_| limits.file_bytes < u64::MAX);
+    run_pausing((command, None), limits, interrupt)
+}
+
+/// The same, with a pause if there is one.
+pub(crate) fn run_pausing(
+    (command, pause): (Command, Option<Pause<'_>>),
+    limits: &Limits,
+    interrupt: &Interrupt,
+) -> Result<Run, ProcessError> {
+    let (program, folder, graceful) = (command.program.clone(), command.folder.clone(), command.graceful);
     Group::prepare();
     let (brand, cgroup) = (Brand::next(), Cgroup::next());
-    let started = Instant::now();
-    let spawn::Child { pid, pidfd, stdout, stderr, observer } = spawn::spawn(command, limits, brand, cgroup.as_ref())?;
-    let mut watch = Watch {
-        group: Group::new(pid, brand, cgroup),
-        folder: folder.map(|folder| Folder::new(folder, limits.file_bytes)),
-        pidfd,
-        stdout: Capture::new(stdout, limits.output_bytes, observer),
-        stderr: Capture::new(stderr, limits.output_bytes, None),
-        limits,
-        interrupt,
-        graceful,
-        started,
-        stopping: None,
-    };
-    let watched = watch.until_exit();
-    // Whatever happened, nothing of the run may live on.
-    let usage = watch.group.kill_and_reap();
-    let wall_seconds = started.elapsed().as_secs_f64();
-    let failed = |source: io::Error| ProcessError::Watch { program: program.clone(), source };
-    watched.map_err(|errno| failed(errno.into()))?;
-    let usage = usage.map_err(failed)?;
-    watch.stdout.drain();
-    watch.stderr.drain();
-    let told_to_end = matches!(usage.exit, Exit::Signal(libc::SIGTERM | libc::SIGINT | libc::SIGHUP));
-    let stopped = match watch.stopping {
-        Some(stopping) => Some(stopping.reason),
-        None if told_to_end && set_within(interrupt, SAME_SIGNAL_PATIENCE) => Some(Stopped::Interrupted),
-        None => usage.limit_reached(limits),
-    };
-    Ok(Run {
-        stdout_bytes: watch.stdout.total(),
-        truncated: watch.stdout.truncated() || watch.stderr.truncated(),
-        stdout: watch.stdout.into_kept(),
-        stderr: watch.stderr.into_kept(),
-        exit: usage.exit,
-        stopped,
-        cpu_seconds: usage.cpu_seconds,
-        wall_seconds,
-        peak_memory_bytes: usage.peak_memory_bytes,
-        preemptions: usage.preemptions,
-    })
-}
-
-/// Whether `interrupt` is set now or soon.
-fn set_within(interrupt: &Interrupt, patience: Duration) -> bool {
-    let until = Instant::now() + patience;
-    while !interrupt.is_set() && Instant::now() < until {
-        std::thread::sleep(SAME_SIGNAL_LOOK);
-    }
-    interrupt.is_set()
-}
-
-impl Limits {
-    fn longest_sleep(&self) -> Duration {
-        if self.cpu_seconds.is_finite() || self.memory_bytes < u64::MAX { LONGEST_SLEEP } else { LONGEST_REST }
-    }
-}
-
-/// A stop under way: why, and when `SIGKILL` follows.
-struct Stopping {
-    reason: Stopped,
-    kill_at: Instant,
-    killed: bool,
-}
-
-/// A run being watched.
-struct Watch<'a> {
-    group: Group,
-    folder: Option<Folder>,
-    pidfd: OwnedFd,
-    stdout: Capture,
-    stderr: Capture,
-    limits: &'a Limits,
-    interrupt: &'a Interrupt,
-    graceful: Option<(Signal, Duration)>,
-    started: Instant,
-    stopping: Option<Stopping>,
-}
-
-impl Watch<'_> {
-    /// Returns when the child has ended (it is not reaped yet), by itself or stopped by us.
-    fn until_exit(&mut self) -> Result<(), Errno> {
-        let mut next_look = self.started + FIRST_LOOK;
-        while !self.wait(next_look.saturating_duration_since(Instant::now()))? {
-            // Output wakes us too, and says nothing about the clocks.
-            if Instant::now() >= next_look || self.prints_too_much() || self.interrupt.is_set() {
-                next_look = Instant::now() + self.enforce();
-            }
-        }
-        Ok(())
-    }
-
-    /// Stops the run if it has reached a limit; says how long to sleep until the next look.
-    fn enforce(&mut self) -> Duration {
-        let now = Instant::now();
-        if let Some(stopping) = &mut self.stopping {
-            if self.interrupt.is_set() && stopping.reason != Stopped::Interrupted {
-                stopping.kill_at = now;
-            }
-            if now >= stopping.kill_at && !stopping.killed {
-                self.group.signal(Signal::SIGKILL);
-                stopping.killed = true;
-            }
-            return LONGEST_SLEEP;
-        }
-        let used = self.group.look();
-        // Time that the process spent waiting for a core is the machine's, not the solver's: on a loaded machine the
-        // guard would otherwise stop a busy solver before its CPU limit, and call that a timeout.
-        let wall = now.duration_since(self.started).as_secs_f64() - self.group.seconds_waiting_for_a_core();
-        let reason = if self.interrupt.is_set() {
-            Stopped::Interrupted
-        } else if used.cpu_seconds >= self.limits.cpu_seconds {
-            Stopped::Cpu
-        } else if wall >= self.limits.wall_seconds {
-            Stopped::Wall
-        } else if used.resident_bytes > self.limits.memory_bytes {
-            Stopped::Memory
-        } else if used.threads > self.limits.threads {
-            Stopped::Threads
-        } else if self.prints_too_much() || self.folder.as_mut().is_some_and(|folder| folder.is_too_full(now)) {
-            Stopped::Output
-        } else {
-            let cpu_left = (self.limits.cpu_seconds - used.cpu_seconds) / used.threads.max(1) as f64;
-            // Often at first, so that the memory of a quick run is seen as well.
-            let next_look = wall.clamp(0.002, self.limits.longest_sleep().as_secs_f64());
-            let left = cpu_left.min(self.limits.wall_seconds - wall).min(next_look);
-            // A millisecond at least, so that the last stretch before the limit is not spent spinning.
-            return Duration::from_secs_f64(left.max(0.001));
-        };
-        self.stop(reason, now);
-        LONGEST_SLEEP
-    }
-
-    fn prints_too_much(&self) -> bool {
-        self.stdout.total() + self.stderr.total() > self.limits.printed_bytes
-    }
-
-    /// Begins to stop the run: gently first if the command asks for it and the user does not wait.
-    fn stop(&mut self, reason: Stopped, now: Instant) {
-        let gentle = self.graceful.filter(|_| reason != Stopped::Interrupted);
-        let (signal, grace) = gentle.unwrap_or((Signal::SIGKILL, Duration::ZERO));
-        self.group.signal(signal);
-        self.stopping = Some(Stopping { reason, kill_at: now + grace, killed: gentle.is_none() });
-    }
-
-    /// Sleeps until the child ends, prints, or `sleep` has passed; reads what it printed. True when it has ended.
-    fn wait(&mut self, sleep: Duration) -> Result<bool, Errno> {
-        let mut sources = vec![PollFd::new(self.pidfd.as_fd(), PollFlags::POLLIN)];
-        let open = [&self.stdout, &self.stderr].into_iter().filter_map(Capture::descriptor);
-        sources.extend(open.map(|descriptor| PollFd::new(descriptor, PollFlags::POLLIN)));
-        // Rounded up: poll counts milliseconds, and a sleep of none would spin.
-        let timeout = PollTimeout::try_from(sleep.as_micros().div_ceil(1000)).unwrap_or(PollTimeout::MAX);
-        match poll(&mut sources, timeout) {
-            Ok(_) | Err(Errno::EINTR) => {}
-            Err(errno) => return Err(errno),
-        }
-        let ready: Vec<RawFd> = sources
-            .iter()
-            .filter(|source| source.any().unwrap_or(false))
-            .map(|source| source.as_fd().as_raw_fd())
-            .collect();
-        let ended = ready.contains(&self.pidfd.as_raw_fd());
-        for capture in [&mut self.stdout, &mut self.stderr] {
-            if capture.descriptor().is_some_and(|descriptor| ready.contains(&descriptor.as_raw_fd())) {
-                capture.read_some();
-            }
-        }
-        Ok(ended)
-    }
+    let at = Instant::now();
+    let child = spawn::spawn(command, limits, brand, cgroup.as_ref())?;
+    let started =
+        Started { child, program: &program, at, brand, cgroup, folder, graceful, first_look: FIRST_LOOK, pause };
+    watch::to_its_end(started, limits, interrupt)
 }

@@ -101,7 +101,7 @@ impl Cores<'_> {
             if (self.is_over)() {
                 return Err(OracleError::Interrupted);
             }
-            Ok(ran_out(&slow.ask_target(script, seed, look, self.interrupt)?, look))
+            Ok(ran_out(&slow.screen_target(script, seed, look, self.interrupt)?, look))
         };
         // Seeds are asked when the first question is.
         let stable = OnceCell::new();

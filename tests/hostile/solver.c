@@ -65,6 +65,18 @@ int main(int count, char **arguments) {
     const char *mode = count > 1 ? arguments[1] : "";
     const char *argument = count > 2 ? arguments[2] : "";
     self = arguments[0];
+    if (strcmp(mode, "--version") == 0) return say("Hostile 1.0\n"), 0;
+    /* As a solver: the script names the mode, or else is one of the start-up check. */
+    static char script[4096];
+    if (count > 1 && strcmp(arguments[count - 1], "instance.smt2") == 0) {
+        pthread_t thread;
+        if (strcmp(mode, "early-thread") == 0) pthread_create(&thread, NULL, rests, NULL);
+        if (strcmp(mode, "prints-its-number") == 0) printf("; %d\n", (int)getpid());
+        FILE *file = fopen("instance.smt2", "r");
+        if (file == NULL || fread(script, 1, sizeof script - 1, file) == 0) _exit(10);
+        if (strncmp(script, "mode-", 5) != 0) return say(strstr(script, "distinct") ? "unsat\n" : "sat\n"), 0;
+        mode = strtok(script + 5, " \n");
+    }
 #define MODE(name) if (strcmp(mode, name) == 0)
     MODE("busy") burn();
     MODE("sleeps") rest();

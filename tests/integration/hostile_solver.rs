@@ -12,11 +12,14 @@ use std::process::Stdio;
 use std::time::{Duration, Instant};
 
 use mulstringfuzz::solver::answer::Answer;
+use mulstringfuzz::solver::installed::Solver;
 use mulstringfuzz::solver::process::{
     Command, Exit, Following, Interrupt, Limits, Run, Scratch, Signal, Stopped, find_program, run,
 };
+use mulstringfuzz::solver::provision::{find, known_profiles};
 
 use crate::support::fixture::compiled_c;
+use crate::support::installed::cache;
 use crate::support::own_process::{passed_in_own_process, running, test_name};
 use crate::support::shell_solver::solver_that;
 
@@ -42,6 +45,27 @@ impl Hostile {
 
     fn command(&self, mode: &str) -> Command {
         Command::new(self.program()).arg(mode)
+    }
+
+    /// It as a solver with this option, which takes its mode from the script.
+    fn solver(&self, option: &str) -> Solver {
+        let (file, program) = (self.folder.path().join("profiles.toml"), self.program());
+        let source = format!("{{ kind = \"path\", path = \"{}\" }}", program.display());
+        let rest = "version = \"1.0\"\nprobe = [\"--version\"]\ndialect = \"smtlib-2.6\"";
+        fs::write(&file, format!("[[solver]]\nname = \"hostile\"\nsource = {source}\n{rest}\n")).expect("a file");
+        let profiles = known_profiles(Some(&file), &cache()).expect("a profile");
+        find(&format!("hostile {option}").parse().expect("a name"), &profiles, &cache()).expect("it is there")
+    }
+
+    /// It with a fork server that runs.
+    fn served(&self) -> Solver {
+        let solver = self.solver("").for_screening(&Interrupt::new());
+        assert!(solver.is_served());
+        for _ in 0..3 {
+            solver.solve("(check-sat)", &patient(), &Interrupt::new()).expect("a run");
+        }
+        assert_eq!(self.alive().len(), 1);
+        solver
     }
 
     /// Its living processes, whoever their parents are.
@@ -132,6 +156,68 @@ fn each_limit_holds_and_nothing_is_left() {
         return;
     }
     let hostile = Hostile::compiled();
+    each_limit_holds(|mode, limits| hostile.run(mode, limits));
+}
+
+#[test]
+fn each_limit_holds_for_the_children_of_a_fork_server() {
+    if passed_in_own_process() {
+        return;
+    }
+    let hostile = Hostile::compiled();
+    let solver = hostile.served();
+    let (servers, cgroups) = (hostile.alive(), cgroups_of(std::process::id()));
+    let run = |mode: &str, limits: &Limits| {
+        let held = Held::now();
+        let (_, run) = solver.solve(&format!("mode-{mode}\n"), limits, &Interrupt::new()).expect("it starts");
+        assert_eq!((hostile.alive(), cgroups_of(std::process::id())), (servers.clone(), cgroups.clone()), "{mode}");
+        assert_eq!((Held::now().descriptors, held.new_children()), (held.descriptors, BTreeSet::new()), "{mode}");
+        run
+    };
+    each_limit_holds(run);
+    if Following::here() == Following::Cgroup {
+        assert_eq!(Answer::of(&run("leaves-without-its-brand", &patient())), Answer::Sat);
+        assert_eq!(run("works-in-children-that-nobody-waits-for", &cpu(0.5)).stopped, Some(Stopped::Cpu));
+    }
+    drop(solver);
+    assert_eq!((hostile.alive(), cgroups_of(std::process::id())), (BTreeSet::new(), Vec::new()));
+}
+
+#[test]
+fn a_server_that_dies_is_started_again_and_no_run_is_lost() {
+    if passed_in_own_process() {
+        return;
+    }
+    let hostile = Hostile::compiled();
+    let solver = hostile.served();
+    let before = hostile.alive();
+    for server in &before {
+        assert!(std::process::Command::new("kill").args(["-KILL", server]).status().expect("kill").success());
+    }
+    for _ in 0..3 {
+        assert_eq!(
+            solver.solve("mode-reads (check-sat)", &patient(), &Interrupt::new()).expect("a run").0,
+            Answer::Unsat
+        );
+    }
+    let after = hostile.alive();
+    assert!(after.len() == 1 && after != before, "{before:?} {after:?}");
+}
+
+#[test]
+fn a_solver_that_a_fork_would_change_gets_no_server() {
+    if passed_in_own_process() {
+        return;
+    }
+    let hostile = Hostile::compiled();
+    for option in ["early-thread", "prints-its-number"] {
+        assert!(!hostile.solver(option).for_screening(&Interrupt::new()).is_served(), "{option}");
+        assert_eq!(hostile.alive(), BTreeSet::new(), "{option}");
+    }
+}
+
+/// Runs each mode under the limit that is to stop it.
+fn each_limit_holds(run: impl Fn(&str, &Limits) -> Run) {
     let timeout = Answer::Timeout;
     let unknown = |reason: &str| Answer::Unknown(reason.to_owned());
     let table = [
@@ -180,7 +266,7 @@ fn each_limit_holds_and_nothing_is_left() {
         ("reads", patient(), None, Answer::Unsat),
     ];
     for (mode, limits, stopped, answer) in table {
-        let run = hostile.run(mode, &limits);
+        let run = run(mode, &limits);
         assert_eq!((run.stopped, Answer::of(&run)), (stopped, answer), "{mode}: {run:?}");
         // What a run does between two looks, on a busy machine.
         assert!(run.cpu_seconds < limits.cpu_seconds + 5.0, "{mode}: {} s", run.cpu_seconds);

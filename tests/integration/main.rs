@@ -29,6 +29,7 @@ mod hunt_resumed;
 mod hunt_shell;
 mod injected_faults;
 mod killed_runs;
+mod ladder;
 mod launchers;
 mod lost_stderr;
 mod operator_properties;

@@ -68,7 +68,13 @@ pub fn run(args: &TaskRequest, interrupt: &Interrupt) -> anyhow::Result<Status> 
     if phase()? < Phase::Measuring {
         let settings = campaigns.settings(task.arm, plan.seed_of(task.repeat));
         // One core: so many tasks as there are cores run side by side.
-        let asked = Asked { settings, profiles: args.profiles.as_deref(), jobs: 1, reserve: Reserve::default() };
+        let asked = Asked {
+            settings,
+            screening: fuzz::ScreeningAsked::default(),
+            profiles: args.profiles.as_deref(),
+            jobs: 1,
+            reserve: Reserve::default(),
+        };
         let report = if root.join(names::CONFIG).is_file() {
             fuzz::resume(asked, &root, interrupt, &console)
         } else {

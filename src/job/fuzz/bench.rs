@@ -1,206 +1,51 @@
-//! The solvers of a run in their roles, and what a campaign has them do.
+//! What a campaign has its solvers do: evaluate, learn and confirm.
 
-use std::collections::BTreeMap;
-use std::path::Path;
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::Duration;
 
 use anyhow::Context;
 
+use super::roles::{Roles, logic_of};
 use crate::campaign::{Confirm, Learn, Learned, Source};
-use crate::config::{Config, Resolved};
-use crate::evaluate::individual::{Individual, Observation};
-use crate::evaluate::written::text_for;
-use crate::evaluate::{Evaluate, EvaluateError, Evaluator, Fusion, Instrumented, Observe};
-use crate::exit::SolverUnusable;
-use crate::generator;
-use crate::job::instrumented::{self, soft_limit};
-use crate::job::recorded::{check_same, record};
-use crate::job::solvers::verifiers;
+use crate::config::Config;
+use crate::evaluate::individual::{Individual, Observation, Screened};
+use crate::evaluate::runtime::ran_out;
+use crate::evaluate::{Evaluate, EvaluateError, Evaluator, Observe};
+use crate::generator::{Generator, Swarm};
 use crate::known::Pattern;
 use crate::oracle::OracleError;
-use crate::oracle::evidence::{DefectReport, Instance};
+use crate::oracle::evidence::DefectReport;
 use crate::oracle::machine::Machine;
 use crate::oracle::performance::{ConfirmSettings, Confirmation, Confirmed, RunRow, Verdict};
 use crate::oracle::prover::{InstalledProver, Prover};
-use crate::record::format::{Environment, LineTable, SolverRecord};
+use crate::oracle::references::{References, as_read};
+use crate::random::rng_for;
 use crate::reduce::Ended;
 use crate::reduce::property::Meter;
+use crate::screen::{Account, Ladder, Rungs};
 use crate::search::Crowding;
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::script::Script;
-use crate::solver::fragments::{LOGIC, rejected, shared_fragment};
+use crate::solver::fragments::shared_fragment;
 use crate::solver::installed::Solver;
-use crate::solver::process::{Following, Interrupt};
-use crate::solver::profile::SolverSpec;
-use crate::solver::provision::{Cache, ProvisionError, find, known_profiles, probe};
+use crate::solver::process::Interrupt;
+use crate::solver::provision::{ProvisionError, probe};
 use crate::triage::core::Cores;
 use crate::triage::widening::Widening;
 
-/// The word that asks for no instrumented solver.
-const NONE: &str = "none";
 /// The search waits for a lesson, so its reduction ends with what it has after this many limits of solver time (seconds, if the
 /// limit is shorter).
 const LESSON_LIMITS: f64 = 60.0;
-
-/// The logic of a run's scripts, which its generator decides.
-fn logic_of(config: &Config) -> &'static str {
-    generator::logic_of(&config.generator).unwrap_or(LOGIC)
-}
-
-/// Refuses a solver whose profile rejects a theory that the logic is about: it would refuse every script.
-fn check_theories(solver: &Solver, logic: &str) -> Result<(), SolverUnusable> {
-    /// What a logic's name contains, the theory, what people call it, and a generator of that theory alone.
-    const THEORIES: [[&str; 4]; 5] = [
-        ["_S", "Strings", "strings", "strings"],
-        ["BV", "BitVectors", "bit-vectors", "qf-bv"],
-        ["IA", "Ints", "integers", "qf-lia"],
-        ["RA", "Reals", "reals", "qf-lra"],
-        ["FP", "FloatingPoint", "floating-point numbers", "qf-fp"],
-    ];
-    let lacks = |theory: &str| solver.profile.rejects.values().flatten().any(|name| name == theory);
-    let Some([_, _, missing, _]) = THEORIES.iter().find(|[part, theory, ..]| logic.contains(part) && lacks(theory))
-    else {
-        return Ok(());
-    };
-    let other = THEORIES.iter().find(|[_, theory, ..]| !lacks(theory)).map_or("qf-uf", |[.., generator]| generator);
-    Err(SolverUnusable(format!(
-        "{} has no {missing}: choose another logic, such as --generator {other}",
-        solver.label()
-    )))
-}
-
-/// The solvers of a run.
-pub(super) struct Roles {
-    target: Solver,
-    reference: Solver,
-    instrumented: Option<Instrumented>,
-    verifiers: Vec<Solver>,
-    /// What the user should know of them before the run begins.
-    notes: Vec<String>,
-}
-
-impl Roles {
-    /// Finds the solvers that a configuration names, and lets each show that it does all that its profile says.
-    ///
-    /// # Errors
-    /// A solver that is not installed, or does not work with its options; the instrumented one too, but as
-    /// [`instrumented::for_run`] says.
-    pub(super) fn find(config: &Config, profiles: Option<&Path>, interrupt: &Interrupt) -> anyhow::Result<Self> {
-        let cache = Cache::locate()?;
-        let known = known_profiles(profiles, &cache)?;
-        let get = |name: &str| -> anyhow::Result<Solver> {
-            let solver = find(&SolverSpec::parse(name)?, &known, &cache)?;
-            probe(&solver, interrupt)?;
-            Ok(solver)
-        };
-        let target = get(&config.target)?;
-        let reference = get(&config.reference)?;
-        [&target, &reference].into_iter().try_for_each(|solver| check_theories(solver, logic_of(config)))?;
-        let mut notes = Vec::new();
-        if target.is_same_as(&reference) {
-            notes.push(format!("{} is both target and reference: it cannot be slower than itself", target.label()));
-        }
-        let instrumented = match config.instrumented.as_deref() {
-            Some(NONE) => None,
-            Some(name) => Some(get(name)?),
-            None if !config.variant.uses_coverage() => None,
-            None => instrumented::for_run(&target, config.variant, (&known, &cache), &mut notes)?,
-        };
-        let coverage = cache.folder().join("coverage");
-        let instrumented = instrumented.map(|solver| Instrumented::open(solver, &coverage, interrupt)).transpose()?;
-        let verifiers = verifiers(&known, &cache, [&target, &reference]);
-        Ok(Roles { target, reference, instrumented, verifiers, notes })
-    }
-
-    /// What the user should know of the solvers before the run begins.
-    pub(super) fn notes(&self) -> &[String] {
-        &self.notes
-    }
-
-    /// Writes the versions of target and reference into a configuration where a name alone may mean another one tomorrow.
-    pub(super) fn pin(&self, config: &mut Config) {
-        for (solver, name) in [(&self.target, &mut config.target), (&self.reference, &mut config.reference)] {
-            if solver.profile.follows.is_some() {
-                *name = solver.label();
-            }
-        }
-    }
-
-    /// The instrumented solver's name, or the word for none: what the run goes on with when it is resumed.
-    pub(super) fn instrumented_name(&self) -> String {
-        self.instrumented.as_ref().map_or_else(|| NONE.to_owned(), |it| it.solver.spec.to_string())
-    }
-
-    /// The limit that observed runs give themselves; 0 for none.
-    ///
-    /// # Errors
-    /// When a limit is asked for and the solver has none.
-    pub(super) fn soft_limit(&self, config: &Config) -> anyhow::Result<u64> {
-        let solver = self.instrumented.as_ref().map_or(&self.target, |it| &it.solver);
-        soft_limit(solver, config.observe_soft_limit, config.observe_limit)
-    }
-
-    /// What both solvers accept, and whether observed `runs` write traces.
-    pub(super) fn resolved(&self, config: &Config) -> Resolved {
-        let rejected = rejected(&self.target, &self.reference);
-        Resolved {
-            target_dialect: self.target.profile.dialect,
-            reference_dialect: self.reference.profile.dialect,
-            logic: logic_of(config).to_owned(),
-            rejected,
-            traceless: self.traced(config.observe_runs).profile.trace.is_empty(),
-        }
-    }
-
-    /// The solver that writes the traces: the instrumented one if one run yields both, else the target.
-    pub(super) fn traced(&self, runs: Fusion) -> &Solver {
-        let fused = self.instrumented.as_ref().filter(|_| runs == Fusion::Fused);
-        fused.map_or(&self.target, |instrumented| &instrumented.solver)
-    }
-
-    /// The instrumented solver's lines; an empty table without one.
-    pub(super) fn lines(&self) -> LineTable {
-        self.instrumented.as_ref().map_or_else(LineTable::default, |instrumented| LineTable::from(&*instrumented.map))
-    }
-
-    /// What the results are measured with.
-    pub(super) fn environment(&self, jobs: usize) -> Environment {
-        let seconds = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_secs());
-        Environment {
-            version: env!("CARGO_PKG_VERSION").to_owned(),
-            command: std::env::args().collect(),
-            jobs,
-            machine: Machine::this(),
-            following: Some(Following::here()),
-            started_at: seconds,
-            solvers: self.records(),
-        }
-    }
-
-    fn records(&self) -> BTreeMap<String, SolverRecord> {
-        self.solvers().map(|(role, solver)| (role.to_owned(), record(solver))).collect()
-    }
-
-    /// The solvers with the names of their roles.
-    fn solvers(&self) -> impl Iterator<Item = (&'static str, &Solver)> {
-        let instrumented = self.instrumented.as_ref().map(|instrumented| ("instrumented", &instrumented.solver));
-        [("target", &self.target), ("reference", &self.reference)].into_iter().chain(instrumented)
-    }
-
-    /// Checks that the solvers are those of an earlier run: measurements of different versions do not mix.
-    ///
-    /// # Errors
-    /// Names the role that differs.
-    pub(super) fn check_same_as(&self, environment: &Environment) -> anyhow::Result<()> {
-        self.solvers().try_for_each(|(role, solver)| check_same(environment, role, solver))
-    }
-}
+/// Scripts on which the ladder is calibrated. They are the same for every seed.
+const CALIBRATION_SCRIPTS: u32 = 18;
 
 /// Evaluates individuals and confirms candidates.
 pub(super) struct Bench {
     evaluator: Evaluator,
     target: InstalledProver,
-    reference: InstalledProver,
+    references: References,
+    /// The ladder's limits, if the run has one.
+    rungs: Option<Rungs>,
+    account: Account,
     verifiers: Vec<InstalledProver>,
     settings: ConfirmSettings,
     /// Whether the run confirms anything.
@@ -217,7 +62,7 @@ impl Bench {
         // Also asked here, for a run that began before this was recorded.
         let traces =
             config.crowding() == Crowding::Trace && !roles.traced(config.observe_runs).profile.trace.is_empty();
-        let Roles { target, reference, instrumented, verifiers, notes: _ } = roles;
+        let Roles { target, reference, further, instrumented, verifiers, .. } = roles;
         let observe = Observe {
             instrumented,
             trace: traces.then_some(config.trace_lines),
@@ -229,7 +74,9 @@ impl Bench {
         let provers = |solver: &Solver| InstalledProver::new(solver.clone());
         Ok(Bench {
             target: provers(&target),
-            reference: provers(&reference),
+            references: References::new(provers(&reference), further),
+            rungs: None,
+            account: Account::default(),
             verifiers: verifiers.iter().map(provers).collect(),
             settings: ConfirmSettings::new(config.confirm.limit, config.limit),
             confirms: config.confirm.enabled,
@@ -245,6 +92,25 @@ impl Bench {
                 frugal: config.variant.is_frugal(),
             },
         })
+    }
+
+    /// Limits of a ladder that fit this target and machine.
+    pub(super) fn calibrated(&self, interrupt: &Interrupt) -> Result<Rungs, EvaluateError> {
+        let swarm = Swarm::new(&self.fragment, 0);
+        let scripts: Vec<Script> =
+            (0..CALIBRATION_SCRIPTS).map(|slot| swarm.generate(&mut rng_for(0, 0, slot))).collect();
+        let solvers = (self.target.screening(interrupt).solver(), self.references.screening(interrupt));
+        Rungs::calibrated(solvers, &scripts, self.evaluator.limit, interrupt)
+    }
+
+    /// Lets it evaluate by a ladder with these limits, if there are any.
+    pub(super) fn with_ladder(self, rungs: Option<Rungs>, interrupt: &Interrupt) -> Self {
+        if rungs.is_some() {
+            // Now, so that the user learns at the start which solver gets no fork server.
+            self.target.screening(interrupt);
+            self.references.screening(interrupt);
+        }
+        Bench { rungs, ..self }
     }
 
     /// These solvers as the source of a campaign's evaluations, and of its confirmations if the configuration wants them.
@@ -268,23 +134,23 @@ impl Bench {
             result => result,
         }
     }
-
-    fn instance(script: &Script, prover: &InstalledProver) -> Instance {
-        Instance {
-            dialect: prover.dialect().name().to_owned(),
-            // Confirmed scripts were read by both solvers, so both texts exist.
-            text: text_for(script, prover.solver()).unwrap_or_default(),
-        }
-    }
 }
 
 impl Evaluate for Bench {
     fn observe(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Observation, EvaluateError> {
-        self.evaluator.observe(individual, interrupt)
+        Ok(self.screen(individual, false, interrupt)?.observation)
     }
 
-    fn glance(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Observation, EvaluateError> {
-        self.evaluator.glance(individual, interrupt)
+    fn screen(
+        &self,
+        individual: &Individual,
+        is_known: bool,
+        interrupt: &Interrupt,
+    ) -> Result<Screened, EvaluateError> {
+        let Some(rungs) = self.rungs else { return self.evaluator.screen(individual, is_known, interrupt) };
+        let (target, references) = (self.target.screening(interrupt).solver(), self.references.screening(interrupt));
+        Ladder { target, references, rungs, account: &self.account, observe: &self.evaluator.observe }
+            .climb(individual, is_known, interrupt)
     }
 
     fn limit(&self) -> Duration {
@@ -292,7 +158,7 @@ impl Evaluate for Bench {
     }
 
     fn check_solvers(&self, interrupt: &Interrupt) -> Result<(), EvaluateError> {
-        let solvers = [self.target.solver(), self.reference.solver()];
+        let solvers = [&self.evaluator.target, &self.evaluator.reference];
         solvers.into_iter().try_for_each(|solver| probe(solver, interrupt)).map_err(|error| match error {
             ProvisionError::Interrupted | ProvisionError::InterruptedProbe => EvaluateError::Interrupted,
             error => EvaluateError::Unusable(error),
@@ -311,9 +177,9 @@ impl Learn for Bench {
         let meter = Meter::default();
         let cores = Cores {
             target: &self.target,
-            reference: &self.reference,
+            reference: &self.references,
             limit: self.evaluator.limit(),
-            check_models: !self.reference.solver().profile.check_model.is_empty(),
+            check_models: self.references.checks_models(),
             fragment: &self.fragment,
             dialect: self.target.dialect(),
             pool: &self.pool,
@@ -323,6 +189,12 @@ impl Learn for Bench {
         };
         let most = LESSON_LIMITS * cores.limit.as_secs_f64().max(1.0);
         let bounded = Cores { is_over: &|| interrupt.is_set() || meter.spent().solver_seconds > most, ..cores };
+        // The ladder's last step is shorter than the limit, and a reduction of what is not slow would be in vain.
+        if self.rungs.is_some()
+            && !ran_out(&cores.slow().screen_target(script, None, cores.limit, interrupt)?, cores.limit)
+        {
+            return Ok(Learned { solver_seconds: meter.spent().solver_seconds, ..Learned::default() });
+        }
         let learned = match bounded.reduced(script, known, None)? {
             Err(lack) => {
                 tracing::info!(name, lack, "nothing is to be learned");
@@ -354,7 +226,7 @@ impl Confirm for Bench {
         let verifiers: Vec<&dyn Prover> = self.verifiers.iter().map(|prover| prover as &dyn Prover).collect();
         let confirmation = Confirmation {
             target: &self.target,
-            reference: &self.reference,
+            reference: self.references.answering(script, self.evaluator.limit, interrupt)?.prover(),
             verifiers: &verifiers,
             settings: self.settings,
             pool: &self.pool,
@@ -368,7 +240,7 @@ impl Confirm for Bench {
 
     fn report(&self, script: &Script, confirmed: &Confirmed) -> String {
         let (for_target, for_reference) =
-            (Self::instance(script, &self.target), Self::instance(script, &self.reference));
+            (as_read(script, &self.target), self.references.named(&confirmed.reference).instance(script));
         DefectReport { confirmed, for_target: &for_target, for_reference: &for_reference, machine: &self.machine }
             .markdown()
     }

@@ -4,18 +4,19 @@ use std::path::Path;
 
 use anyhow::Context;
 
-use super::bench::{Bench, Roles};
-use super::{old_replay, seeds};
+use super::bench::Bench;
+use super::roles::Roles;
+use super::{ScreeningAsked, old_replay, seeds};
 use crate::campaign::{Campaign, CampaignError, Report, Reserve, Setup, Source, migrate};
-use crate::config::{Config, Resolved, Settings};
+use crate::config::{Config, Resolved, Screening, Settings};
 use crate::console::Console;
 use crate::generator::stringfuzz::Stringbreak;
 use crate::generator::{Generator, Grammar, Swarm, grammar, is_about_strings};
 use crate::job::recorded::{load_theories, recorded};
 use crate::record::format::{Aftermath, LineTable};
 use crate::record::{
-    Journal, OBSERVATION_LOG, ObservationLog, RecordError, Recorder, RunDirectory, TOLD, names, read_lines, read_seeds,
-    read_summary, version,
+    Journal, OBSERVATION_LOG, ObservationLog, RecordError, Recorder, RunDirectory, TOLD, names, read_lines,
+    read_screening, read_seeds, read_summary, version, write_screening,
 };
 use crate::search::Strategy;
 use crate::smtlib::fragment::Fragment;
@@ -28,6 +29,8 @@ use crate::trace;
 pub(crate) struct Asked<'a> {
     /// What was said of it; defaults fill the rest.
     pub(crate) settings: Settings,
+    /// What was said of its screening.
+    pub(crate) screening: ScreeningAsked,
     /// A file of further solver profiles.
     pub(crate) profiles: Option<&'a Path>,
     /// Evaluations in flight.
@@ -95,12 +98,13 @@ fn fragment(resolved: &Resolved) -> anyhow::Result<Fragment> {
 
 /// Begins a campaign, recorded in `out`.
 pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console: &Console) -> anyhow::Result<Report> {
-    let Asked { settings, profiles, jobs, reserve } = asked;
+    let Asked { settings, screening, profiles, jobs, reserve } = asked;
     let mut config = Config::resolve(settings)?;
     load_theories(&config)?;
     // Whatever the user got wrong must not leave a folder in the way of the next try, so that it is made last.
     RunDirectory::check_free(out)?;
-    let roles = Roles::find(&config, profiles, interrupt)?;
+    let has_ladder = screening.has_ladder(&config)?;
+    let roles = Roles::find(&config, &screening.further_references, profiles, interrupt)?;
     warn_of_inherited_limits(&config, console);
     roles.pin(&mut config);
     config.instrumented = Some(roles.instrumented_name());
@@ -116,12 +120,18 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
         Some(folder) => seeds::read(folder, &accepted, console)?,
         None => Vec::new(),
     };
-    let directory = RunDirectory::create(out)?;
-    roles.notes().iter().for_each(|note| console.say(note));
-    let lines = roles.lines();
-    let environment = roles.environment(jobs);
-    Journal::open(&directory)?;
+    let (notes, lines, environment) = (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));
+    let further_references = roles.further_names(&screening.further_references);
     let bench = Bench::new(roles, &config, jobs)?;
+    let ladder = has_ladder.then(|| bench.calibrated(interrupt)).transpose()?;
+    let bench = bench.with_ladder(ladder, interrupt);
+    let directory = RunDirectory::create(out)?;
+    notes.iter().for_each(|note| console.say(note));
+    Journal::open(&directory)?;
+    write_screening(
+        &directory,
+        &Screening { further_references, small_slots: screening.small_slots(&config), ladder },
+    )?;
     let ground = Ground { config: &config, lines: &lines, seeds: &seeds, jobs, reserve, interrupt, console };
     ground.setup(bench.source(&config), |setup| {
         let texts = seeds::texts(&seeds);
@@ -145,12 +155,14 @@ pub(crate) fn resume(
     interrupt: &Interrupt,
     console: &Console,
 ) -> anyhow::Result<Report> {
-    let Asked { settings, profiles, jobs, reserve } = asked;
+    let Asked { settings, screening, profiles, jobs, reserve } = asked;
     let (before, environment) = recorded(root)?;
     let config = settings.resuming(&before)?;
     load_theories(&config)?;
     let directory = RunDirectory::open(root)?;
-    let roles = Roles::find(&config, profiles, interrupt)?;
+    let as_begun = read_screening(root)?;
+    screening.check_same_as(&as_begun)?;
+    let roles = Roles::find(&config, &as_begun.further_references, profiles, interrupt)?;
     warn_of_inherited_limits(&config, console);
     roles.check_same_as(&environment)?;
     let (lines, seeds) = (read_lines(root)?, seeds::parse_recorded(&read_seeds(root)?)?);
@@ -160,7 +172,7 @@ pub(crate) fn resume(
          sources with the same compiler, or begin a new run"
     );
     Journal::open(&directory)?;
-    let bench = Bench::new(roles, &config, jobs)?;
+    let bench = Bench::new(roles, &config, jobs)?.with_ladder(as_begun.ladder, interrupt);
     let ground = Ground { config: &config, lines: &lines, seeds: &seeds, jobs, reserve, interrupt, console };
     ground.setup(bench.source(&config), |setup| {
         let directory =
@@ -189,8 +201,10 @@ pub(crate) fn replay(
     let (lines, texts) = (read_lines(root)?, read_seeds(root)?);
     let seeds = seeds::parse_recorded(&texts)?;
     let log = ObservationLog::read(&root.join(names::OBSERVATIONS).join(OBSERVATION_LOG))?;
+    let screening = read_screening(root)?;
     let directory = RunDirectory::create(out)?;
     Journal::open(&directory)?;
+    write_screening(&directory, &screening)?;
     let Aftermath { triage, hunt, .. } = read_summary(root)?.map(|summary| summary.aftermath).unwrap_or_default();
     for found in [("triage", triage), ("hunt", hunt)] {
         if let (what, Some(place)) = found {

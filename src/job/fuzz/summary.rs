@@ -1,8 +1,6 @@
 //! What `fuzz` prints at its end: what came out, where it is, and what to do next.
 
-use std::fs;
 use std::io::Write;
-use std::path::Path;
 
 use super::Fuzzed;
 use crate::number::counted;
@@ -11,6 +9,7 @@ use crate::record::names;
 use crate::report::study::{Distinct, Triaged};
 use crate::shell::quote;
 use crate::smtlib::printer::assertions_in_brief;
+use crate::solver::installed::is_same_file;
 
 /// Seconds of a run before which a rate would say nothing.
 const LEAST_RATED: f64 = 1.0;
@@ -50,8 +49,8 @@ impl Fuzzed {
         let scripts = counted(*evaluations as usize, "evaluation");
         let generations = counted(*generations as usize, "generation");
         if let Some(source) = &self.replayed {
-            let read = |root: &Path| fs::read(root.join(names::EVALUATIONS)).ok();
-            let same = if read(source) == read(&self.root) { "are" } else { "are NOT" };
+            let [theirs, ours] = [source, &self.root].map(|root| root.join(names::EVALUATIONS));
+            let same = if is_same_file(&theirs, &ours) { "are" } else { "are NOT" };
             return format!("{scripts} in {generations} replayed; they {same} those of {}", source.display());
         }
         let is_rated = *wall_seconds >= LEAST_RATED;

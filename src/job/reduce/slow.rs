@@ -20,13 +20,15 @@ use crate::solver::answer::Answer;
 const CONFIRM_FACTOR: u32 = 2;
 /// A reference that needs more than this part of the limit is no quick one: half.
 const LONGEST_REFERENCE_SHARE: u32 = 2;
+/// Looks begin with the limit divided by this.
+const LOOK_SHARE: u32 = 20;
 /// Runs of the target at the confirm limit.
 pub(super) const CONFIRM_RUNS: u32 = 3;
 
 impl Workshop<'_> {
     pub(super) fn keep_slow(&self, target: &InstalledProver, reference: &InstalledProver) -> anyhow::Result<Reduced> {
         let args = self.args;
-        let mut settings = SlowSettings::new(args.limit());
+        let mut settings = SlowSettings { look_share: LOOK_SHARE, ..SlowSettings::new(args.limit()) };
         settings.reference_limit = args.reference_limit.unwrap_or(args.limit() / LONGEST_REFERENCE_SHARE);
         let answer = Slow::new(target, reference, settings.clone(), self.meter).ask_reference(
             self.script,

@@ -6,11 +6,14 @@ use anyhow::Context;
 
 use super::TriageRequest;
 use super::beforehand::Beforehand;
+use super::gather::runs_of_these_solvers;
 use crate::job::explain::{Explainer, Observed};
-use crate::job::solvers::{provided, verifiers};
+use crate::job::solvers::{further_references, provided, verifiers};
 use crate::oracle::machine::Machine;
 use crate::oracle::performance::ConfirmSettings;
 use crate::oracle::prover::InstalledProver;
+use crate::oracle::references::References;
+use crate::record::read_screening;
 use crate::smtlib::fragment::Fragment;
 use crate::solver::fragments::{LOGIC, shared_fragment};
 use crate::solver::process::Interrupt;
@@ -31,7 +34,7 @@ const GROWTH_SHARE: u32 = 10;
 pub(super) struct Bench<'a> {
     pub(super) args: &'a TriageRequest,
     pub(super) target: InstalledProver,
-    pub(super) reference: InstalledProver,
+    pub(super) reference: References,
     pub(super) verifiers: Vec<InstalledProver>,
     pub(super) also: Vec<InstalledProver>,
     pub(super) explainer: Option<Explainer>,
@@ -68,6 +71,9 @@ impl<'a> Bench<'a> {
         };
         let target = working(&args.target)?;
         let reference = working(&args.reference)?;
+        // The candidates of a run may be quick for one of its further references alone.
+        let names = runs_of_these_solvers(args).first().map(|run| read_screening(run)).transpose()?.unwrap_or_default();
+        let further = further_references(&names.further_references, |name| Ok(working(&SolverSpec::parse(name)?)?))?;
         let fragment = shared_fragment(&target, &reference, LOGIC)?;
         let verifiers = verifiers(&profiles, &cache, [&target, &reference]);
         let also = args.also.iter().map(|spec| provided(spec, &profiles, interrupt).map(InstalledProver::new));
@@ -89,7 +95,7 @@ impl<'a> Bench<'a> {
             args,
             also: also.collect::<anyhow::Result<_>>()?,
             target: InstalledProver::new(target),
-            reference: InstalledProver::new(reference),
+            reference: References::new(InstalledProver::new(reference), further),
             verifiers: verifiers.into_iter().map(InstalledProver::new).collect(),
             explainer,
             machine: Machine::this(),

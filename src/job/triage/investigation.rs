@@ -5,15 +5,15 @@ use std::path::PathBuf;
 use super::bench::Bench;
 use super::gather::Raw;
 use super::reductions::{Group, Slowed};
-use crate::evaluate::written::text_for;
 use crate::explain::WhereTime;
 use crate::known::{self, Pattern, Trial};
 use crate::matrix::releases::Release;
 use crate::matrix::{Matrix, Measure, Subject};
 use crate::oracle::OracleError;
-use crate::oracle::evidence::{DefectReport, Instance as Written};
+use crate::oracle::evidence::DefectReport;
 use crate::oracle::performance::{Confirmation, Confirmed, Reason, RunRow, Verdict};
-use crate::oracle::prover::{InstalledProver, Prover};
+use crate::oracle::prover::Prover;
+use crate::oracle::references::as_read;
 use crate::reduce::size::Size;
 use crate::smtlib::printer::{PrintOptions, print};
 use crate::smtlib::script::Script;
@@ -189,7 +189,8 @@ impl Bench<'_> {
                 meter.charge(hot.slow.cpu_seconds + hot.fast.map_or(0.0, |run| run.cpu_seconds));
             }
             defect.where_time_goes = Some(Known::Now(place));
-            let growth = explainer.growth(&chosen.script, (target, &self.reference), pool, interrupt)?;
+            let reference = self.reference.answering(&chosen.script, self.args.limit, interrupt)?.prover();
+            let growth = explainer.growth(&chosen.script, (target, reference), pool, interrupt)?;
             let points = growth.dimensions.iter().flat_map(|along| &along.points);
             points.for_each(|point| meter.charge(point.target.seconds + point.reference.seconds));
             defect.growth = Some(Known::Now(growth));
@@ -230,9 +231,13 @@ impl Bench<'_> {
     /// `None` if it was cut short.
     fn confirm(&self, script: &Script, known: &[RunRow]) -> anyhow::Result<Option<Verdict>> {
         let verifiers: Vec<&dyn Prover> = self.verifiers.iter().map(|prover| prover as &dyn Prover).collect();
+        let reference = match self.reference.answering(script, self.args.limit, self.interrupt) {
+            Err(OracleError::Interrupted) => return Ok(None),
+            reference => reference?.prover(),
+        };
         let confirmation = Confirmation {
             target: &self.target,
-            reference: &self.reference,
+            reference,
             verifiers: &verifiers,
             settings: self.confirm_settings(),
             pool: &self.pool,
@@ -247,11 +252,8 @@ impl Bench<'_> {
     }
 
     fn evidence(&self, script: &Script, confirmed: &Confirmed) -> String {
-        let written = |prover: &InstalledProver| Written {
-            dialect: prover.dialect().name().to_owned(),
-            text: text_for(script, prover.solver()).unwrap_or_default(),
-        };
-        let (for_target, for_reference) = (&written(&self.target), &written(&self.reference));
+        let for_target = &as_read(script, &self.target);
+        let for_reference = &self.reference.named(&confirmed.reference).instance(script);
         DefectReport { confirmed, for_target, for_reference, machine: &self.machine }.markdown()
     }
 }

@@ -223,7 +223,7 @@ impl Bench<'_> {
             target: &self.target,
             reference: &self.reference,
             limit: self.args.limit,
-            check_models: !self.reference.solver().profile.check_model.is_empty(),
+            check_models: self.reference.checks_models(),
             fragment: &self.fragment,
             dialect: self.target.dialect(),
             pool: &self.pool,

@@ -94,7 +94,7 @@ impl EvaluationRow {
             parents: parents.join(" "),
             target_result: observation.target.answer.name().to_owned(),
             target_seconds: observation.target.cpu_seconds,
-            reference_result: observation.reference.answer.name().to_owned(),
+            reference_result: observation.reference.result().to_owned(),
             reference_seconds: observation.reference.cpu_seconds,
             t_score: *t_score,
             coverage_score: place.coverage_score,

@@ -88,6 +88,7 @@ fn what_was_recorded_by_numbers_is_forgotten_where_the_run_becomes_another() {
     written(&path);
     let mut log = ObservationLog::open(&path).unwrap();
     log.evaluations.insert(7, (3, Place { offset: 0, length: 0 }));
+    log.highest = Some(3);
     assert!(log.has_from(3) && !log.has_from(4));
     log.append_rebred(2, 2, Spent::default()).unwrap();
     assert!(log.contains(7) && !log.has_from(2), "or the run would never learn again");

@@ -2,11 +2,16 @@
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use super::Recorder;
 use crate::evaluate::individual::Individual;
 use crate::record::format::{CheckpointRecord, EvaluationRow, GenerationRow, Spent};
 use crate::record::{Checkpoint, RecordError, ScriptLog, Similarities, StoppedWithin};
+
+/// A run with a ladder ends many generations a second, and writes a checkpoint only so often. A kill loses nothing in between:
+/// a resumed run goes through the log from the last checkpoint.
+const CHECKPOINT_INTERVAL: Duration = Duration::from_secs(2);
 
 impl Recorder {
     /// The scripts that were bred so far.
@@ -16,7 +21,14 @@ impl Recorder {
 
     /// Records the scripts of a generation, before any of them is evaluated.
     pub(crate) fn bred(&mut self, generation: u32, individuals: &[Arc<Individual>]) -> Result<(), RecordError> {
-        self.scripts.append(generation, individuals)
+        self.scripts.append(generation, individuals)?;
+        // With a ladder, the next checkpoint waits for the disk.
+        if self.screening.ladder.is_none() { self.scripts.sync() } else { Ok(()) }
+    }
+
+    /// Whether a generation that ends now is to be followed by a checkpoint.
+    pub(crate) fn is_checkpoint_due(&self) -> bool {
+        self.screening.ladder.is_none() || self.checkpointed.is_none_or(|last| last.elapsed() >= CHECKPOINT_INTERVAL)
     }
 
     /// Records the end of a generation: its rows once more, in slot order and with ranks, and its own row.
@@ -52,7 +64,7 @@ impl Recorder {
     }
 
     fn rows_of_generation(&mut self, rows: &[EvaluationRow], row: &GenerationRow) -> Result<(), RecordError> {
-        self.evaluations.replace_from(self.generation_start, rows)?;
+        self.write_rows(self.generation_start, rows)?;
         self.generations.append(row)
     }
 
@@ -61,7 +73,11 @@ impl Recorder {
     /// # Errors
     /// [`RecordError::Write`]; the old checkpoint stays.
     pub fn checkpoint(&mut self, checkpoint: &Checkpoint) -> Result<(), RecordError> {
+        // What the checkpoint counts on must be on the disk before it.
+        self.scripts.sync()?;
+        self.log.sync()?;
         checkpoint.write(&self.directory)?;
+        self.checkpointed = Some(Instant::now());
         let CheckpointRecord { population, next_id, .. } = &checkpoint.record;
         let alive: BTreeSet<u32> = population.iter().map(|member| member.id).collect();
         // A run that goes through its log again knows of individuals that are still to be bred.
@@ -78,6 +94,7 @@ impl Recorder {
         row: Option<&GenerationRow>,
     ) -> Result<(), RecordError> {
         self.log.append_generation(generation, evaluations as u32, &Similarities::new(), self.log.spent())?;
+        self.log.sync()?;
         let Some(row) = row else { return Ok(()) };
         self.generations.keep_while(|_| true)?;
         self.generations.append(row)

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::{Judgement, Meter, Property, Rigour};
+use super::{Judgement, Meter, Prescreen, Property, Rigour};
 use crate::evaluate::individual::Timed;
 use crate::evaluate::runtime::ran_out;
 use crate::oracle::OracleError;
@@ -71,6 +71,7 @@ pub struct KeptAnswer<'a> {
     seconds: f64,
     limit: Duration,
     meter: &'a Meter,
+    prescreen: Prescreen,
 }
 
 impl<'a> KeptAnswer<'a> {
@@ -96,6 +97,7 @@ impl<'a> KeptAnswer<'a> {
             seconds: 0.0,
             limit: limit.of_input(),
             meter,
+            prescreen: Prescreen::default(),
         };
         let Timed { answer, cpu_seconds, .. } = unsettled.ask(target, script, interrupt)?;
         (unsettled.seconds, unsettled.limit) = (cpu_seconds, limit.of_candidates(cpu_seconds));
@@ -117,7 +119,17 @@ impl<'a> KeptAnswer<'a> {
     /// The property that `target` crashes with this message; `limit` is each run's CPU time.
     pub fn crash(target: &'a dyn Prover, message: String, limit: Duration, meter: &'a Meter) -> Self {
         let (keeps, answer) = (Keeps::Crash, Answer::Crash(message));
-        KeptAnswer { target, reference: None, ignored: None, keeps, answer, seconds: 0.0, limit, meter }
+        KeptAnswer {
+            target,
+            reference: None,
+            ignored: None,
+            keeps,
+            answer,
+            seconds: 0.0,
+            limit,
+            meter,
+            prescreen: Prescreen::default(),
+        }
     }
 
     /// CPU time of each run.
@@ -151,20 +163,24 @@ impl<'a> KeptAnswer<'a> {
         self.meter.add(&timed, ran_out(&timed, self.limit));
         Ok(timed)
     }
-}
 
-impl Property for KeptAnswer<'_> {
-    fn judge(&self, script: &Script, _: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
-        let answer = self.ask(self.target, script, interrupt)?.answer;
+    fn judge_once(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+        let answer = self.ask(rigour.prover(self.target, interrupt), script, interrupt)?.answer;
         if !alike(&answer, &self.answer) {
             return Ok(if answer.is_solved() { Judgement::TargetAnswers } else { Judgement::Fails });
         }
         if let Some((reference, kept)) = &self.reference
-            && self.ask(*reference, script, interrupt)?.answer != *kept
+            && self.ask(rigour.prover(*reference, interrupt), script, interrupt)?.answer != *kept
         {
             return Ok(Judgement::Fails);
         }
         Ok(Judgement::Holds)
+    }
+}
+
+impl Property for KeptAnswer<'_> {
+    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+        self.prescreen.judge((self.target, rigour), interrupt, |rigour| self.judge_once(script, rigour, interrupt))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::{Judgement, Meter, Property, Rigour};
+use super::{Judgement, Meter, Prescreen, Property, Rigour};
 use crate::evaluate::runtime::ran_out;
 use crate::oracle::OracleError;
 use crate::oracle::prover::{Prover, Question};
@@ -20,13 +20,14 @@ pub struct Opposed<'a> {
     status: Option<Answer>,
     limit: Duration,
     meter: &'a Meter,
+    prescreen: Prescreen,
 }
 
 impl<'a> Opposed<'a> {
     /// The property that `target` says the opposite of what all of `trusted`, one solver or more, say. `limit` is each
     /// run's CPU time.
     pub fn new(target: &'a dyn Prover, trusted: Vec<&'a dyn Prover>, limit: Duration, meter: &'a Meter) -> Self {
-        Opposed { target, trusted, status: None, limit, meter }
+        Opposed { target, trusted, status: None, limit, meter, prescreen: Prescreen::default() }
     }
 
     /// The same, of scripts of which the trusted solvers say this.
@@ -41,7 +42,16 @@ impl<'a> Opposed<'a> {
     /// # Errors
     /// [`OracleError`] if a solver could not be run, or the user interrupted.
     pub fn truth(&self, script: &Script, interrupt: &Interrupt) -> Result<Result<Answer, String>, OracleError> {
-        let said = self.ask(self.target, script, interrupt)?;
+        self.truth_by(Rigour::Whole, script, interrupt)
+    }
+
+    fn truth_by(
+        &self,
+        rigour: Rigour,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Result<Answer, String>, OracleError> {
+        let said = self.ask(rigour.prover(self.target, interrupt), script, interrupt)?;
         let truth = match said {
             Answer::Sat => Answer::Unsat,
             Answer::Unsat => Answer::Sat,
@@ -51,7 +61,7 @@ impl<'a> Opposed<'a> {
             return Ok(Err(format!("{} answers {said}", self.target.name())));
         }
         for trusted in &self.trusted {
-            let answer = self.ask(*trusted, script, interrupt)?;
+            let answer = self.ask(rigour.prover(*trusted, interrupt), script, interrupt)?;
             if answer != truth {
                 return Ok(Err(format!("{} answers {said}, and {} {answer}", self.target.name(), trusted.name())));
             }
@@ -68,8 +78,10 @@ impl<'a> Opposed<'a> {
 }
 
 impl Property for Opposed<'_> {
-    fn judge(&self, script: &Script, _: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
-        Ok(if self.truth(script, interrupt)?.is_ok() { Judgement::Holds } else { Judgement::Fails })
+    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+        self.prescreen.judge((self.target, rigour), interrupt, |rigour| {
+            Ok(if self.truth_by(rigour, script, interrupt)?.is_ok() { Judgement::Holds } else { Judgement::Fails })
+        })
     }
 }
 

@@ -16,7 +16,7 @@ use crate::evaluate::individual::Timed;
 use crate::evaluate::runtime::ran_out;
 use crate::oracle::OracleError;
 use crate::oracle::candidate::{REFERENCE_SHARE, is_quick};
-use crate::oracle::prover::{Prover, Question};
+use crate::oracle::prover::{Prover, Question, screening};
 use crate::smtlib::script::Script;
 use crate::solver::answer::Answer;
 use crate::solver::process::Interrupt;
@@ -30,6 +30,9 @@ const SHORTEST_LOOK: Duration = Duration::from_millis(250);
 /// The margin of milestones: the target must be slow under this many fifths of the limit, so that none comes through
 /// that answers just after it.
 const MARGIN_FIFTHS: u32 = 6;
+
+/// Trusted looks may take so many limits between two milestones. A reduction that is stopped loses no more than that.
+const LIMITS_BETWEEN_MILESTONES: u32 = 10;
 
 /// On how many random seeds of the target the property must hold.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -85,13 +88,15 @@ pub struct Slow<'a> {
     pub meter: &'a Meter,
     /// Looks take the limit divided by this.
     share: AtomicU32,
+    /// Looks since the last milestone at which the target used up its time.
+    slow_looks: AtomicU32,
 }
 
 impl<'a> Slow<'a> {
     /// The property for these solvers.
     pub fn new(target: &'a dyn Prover, reference: &'a dyn Prover, settings: SlowSettings, meter: &'a Meter) -> Self {
         let share = AtomicU32::new(settings.look_share);
-        Slow { target, reference, settings, meter, share }
+        Slow { target, reference, settings, meter, share, slow_looks: AtomicU32::new(0) }
     }
 
     /// The reference's run, with its check of its own model if `checked`.
@@ -99,10 +104,20 @@ impl<'a> Slow<'a> {
     /// # Errors
     /// [`OracleError`]
     pub fn ask_reference(&self, script: &Script, checked: bool, interrupt: &Interrupt) -> Result<Timed, OracleError> {
+        self.run_reference(self.reference, script, checked, interrupt)
+    }
+
+    fn run_reference(
+        &self,
+        reference: &dyn Prover,
+        script: &Script,
+        checked: bool,
+        interrupt: &Interrupt,
+    ) -> Result<Timed, OracleError> {
         // A check takes time of its own, which says nothing of the answer's.
         let limit = self.settings.reference_limit * if checked { 2 } else { 1 };
         let question = Question { script, seed: None, limit, check_model: checked };
-        let timed = self.reference.ask(&question, interrupt)?.timed;
+        let timed = reference.ask(&question, interrupt)?.timed;
         self.meter.add(&timed, false);
         Ok(timed)
     }
@@ -118,8 +133,29 @@ impl<'a> Slow<'a> {
         limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<Timed, OracleError> {
-        let timed = self.target.ask(&Question { script, seed, limit, check_model: false }, interrupt)?.timed;
-        self.meter.add(&timed, ran_out(&timed, limit));
+        self.run_target(self.target, &Question { script, seed, limit, check_model: false }, interrupt)
+    }
+
+    /// The same where it is no evidence, so that a fork server may make it.
+    pub(crate) fn screen_target(
+        &self,
+        script: &Script,
+        seed: Option<u32>,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<Timed, OracleError> {
+        let question = Question { script, seed, limit, check_model: false };
+        self.run_target(screening(self.target, interrupt), &question, interrupt)
+    }
+
+    fn run_target(
+        &self,
+        target: &dyn Prover,
+        question: &Question<'_>,
+        interrupt: &Interrupt,
+    ) -> Result<Timed, OracleError> {
+        let timed = target.ask(question, interrupt)?.timed;
+        self.meter.add(&timed, ran_out(&timed, question.limit));
         Ok(timed)
     }
 
@@ -147,7 +183,7 @@ impl<'a> Slow<'a> {
 
     /// Whether the reference answers at once, and as it must.
     fn reference_answers(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<bool, OracleError> {
-        let timed = self.ask_reference(script, false, interrupt)?;
+        let timed = self.run_reference(rigour.prover(self.reference, interrupt), script, false, interrupt)?;
         let limit = self.settings.reference_limit * REFERENCE_SHARE;
         if !is_quick(&timed, limit) || self.settings.status.as_ref().is_some_and(|status| *status != timed.answer) {
             return Ok(false);
@@ -177,10 +213,15 @@ impl Property for Slow<'_> {
             Rigour::Whole => self.settings.limit * MARGIN_FIFTHS / 5,
             Rigour::Input => self.settings.limit,
         };
-        let timed = self.ask_target(script, None, limit, interrupt)?;
+        let question = Question { script, seed: None, limit, check_model: false };
+        let timed = self.run_target(rigour.prover(self.target, interrupt), &question, interrupt)?;
         if !ran_out(&timed, limit) {
             return Ok(if timed.answer.is_solved() { Judgement::TargetAnswers } else { Judgement::Fails });
         }
+        match rigour {
+            Rigour::Look => self.slow_looks.fetch_add(1, Ordering::Relaxed),
+            Rigour::Whole | Rigour::Input => self.slow_looks.swap(0, Ordering::Relaxed),
+        };
         if let (Rigour::Whole, Some(Robustness { seeds, at_least })) = (rigour, self.settings.robustness)
             && self.slow_seeds(script, seeds, Some(at_least), interrupt)? < at_least
         {
@@ -191,6 +232,10 @@ impl Property for Slow<'_> {
 
     fn is_provisional(&self) -> bool {
         true
+    }
+
+    fn is_milestone_due(&self) -> bool {
+        self.look() * self.slow_looks.load(Ordering::Relaxed) >= self.settings.limit * LIMITS_BETWEEN_MILESTONES
     }
 
     fn distrust(&self) {

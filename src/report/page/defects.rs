@@ -73,7 +73,7 @@ fn write_all(out: &mut String, study: &Study) {
 
 fn write_arm(out: &mut String, arm: &Arm, found: &[Suspicion<'_>], most: usize) {
     if found.is_empty() {
-        let evaluations: usize = arm.runs.iter().map(|run| run.evaluations.len()).sum();
+        let evaluations: usize = arm.runs.iter().map(|run| run.sums.count).sum();
         let _ = writeln!(out, "<p class=\"missing\">No instance of {evaluations} evaluations became a candidate.</p>");
         return;
     }

@@ -250,14 +250,14 @@ fn run_cells(run: &Run) -> Vec<Cell> {
     let of_summary = |value: Option<f64>| value.map_or(Cell::missing(), |value| number(value, 1));
     let summary = run.summary.as_ref();
     let seconds = run.solver_seconds();
-    let evaluations = run.evaluations.len();
+    let evaluations = run.sums.count;
     vec![
         Cell::text(&run.label),
         Cell::text(run.config.variant.name()),
         Cell::number(&run.config.seed.to_string(), run.config.seed as f64),
         Cell::text(summary.map_or("not finished", |summary| summary.stop_reason.as_str())),
         Cell::count(evaluations as u64),
-        Cell::count(run.evaluations.iter().filter(|row| !row.valid).count() as u64),
+        Cell::count(run.sums.invalid as u64),
         Cell::count(run.generations.len() as u64),
         of_summary(summary.map(|summary| summary.evaluations_per_minute)),
         number(60.0 * evaluations as f64 / seconds.max(f64::MIN_POSITIVE), 1),

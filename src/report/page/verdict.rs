@@ -50,8 +50,8 @@ pub(super) fn write(out: &mut String, study: &Study) {
 fn numbers(study: &Study) -> Vec<(String, String, String)> {
     let runs = study.runs().count();
     let unfinished = study.runs().filter(|run| !run.is_finished()).count();
-    let evaluations: usize = study.runs().map(|run| run.evaluations.len()).sum();
-    let invalid: usize = study.runs().flat_map(|run| &run.evaluations).filter(|row| !row.valid).count();
+    let evaluations: usize = study.runs().map(|run| run.sums.count).sum();
+    let invalid: usize = study.runs().map(|run| run.sums.invalid).sum();
     let (mut confirmed, mut candidates, mut refuted) = (0, 0, 0);
     for arm in &study.arms {
         let (found, not) = of_runs(&arm.runs);
@@ -182,11 +182,17 @@ fn warnings(study: &Study) -> Vec<String> {
         ));
     }
     for run in study.runs() {
+        if run.stride > 1 {
+            let (label, stride) = (&run.label, run.stride);
+            warnings.push(format!(
+                "{label} is long: the scatter plot and the operators show one generation of {stride}. Totals count all."
+            ));
+        }
         let killed = Answer::Killed.name();
         let crashed = Answer::Crash(String::new()).name();
         let share = |is_one: &dyn Fn(bool, &str) -> bool| {
-            let count = run.evaluations.iter().filter(|row| is_one(row.valid, &row.target_result)).count();
-            count as f64 / run.evaluations.len().max(1) as f64
+            let count = run.sample().filter(|row| is_one(row.valid, &row.target_result)).count();
+            count as f64 / run.sample().count().max(1) as f64
         };
         for (share, what) in [
             (share(&|valid, result| !valid && result != killed), "the target rejected"),
@@ -269,11 +275,8 @@ fn arm_cells(arm: &Arm, counts_lines: bool) -> Vec<Cell> {
         (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
     };
     let timeouts = |run: &Run| run.results().iter().filter(|member| member.target_ran_out()).count() as f64;
-    let mut cells = vec![
-        Cell::text(&arm.name),
-        Cell::count(arm.runs.len() as u64),
-        spread(&|run| Some(run.evaluations.len() as f64), 0),
-    ];
+    let mut cells =
+        vec![Cell::text(&arm.name), Cell::count(arm.runs.len() as u64), spread(&|run| Some(run.sums.count as f64), 0)];
     if counts_lines {
         cells.push(spread(&|run| run.total_lines().map(|lines| lines as f64), 0));
         cells.push(spread(&|run| mean(run, &|row| row.lines_covered.map(|lines| lines as f64)), 0));

@@ -15,11 +15,14 @@ const ROW: f64 = 34.0;
 
 /// CPU seconds of an arm's solver runs: target, reference, observed.
 fn parts(arm: &Arm) -> [f64; 3] {
-    let rows = || arm.runs.iter().flat_map(|run| &run.evaluations);
-    let target: f64 = rows().map(|row| row.target_seconds).sum();
-    let reference: f64 = rows().map(|row| row.reference_seconds).sum();
-    let all: f64 = rows().map(|row| row.solver_seconds).sum();
-    [target, reference, (all - target - reference).max(0.0)]
+    let of_run = |run: &crate::report::study::Run| {
+        let (sums, has_ladder) = (run.sums, run.screening.ladder.is_some());
+        let rest = (sums.solver_seconds - sums.target_seconds - sums.reference_seconds).max(0.0);
+        // A row has the last run of each solver. Without an instrumented target, the rest is the ladder's earlier steps.
+        let earlier = if has_ladder && run.total_lines().is_none() { rest } else { 0.0 };
+        [sums.target_seconds + earlier, sums.reference_seconds, rest - earlier]
+    };
+    arm.runs.iter().map(of_run).fold([0.0; 3], |all, one| std::array::from_fn(|part| all[part] + one[part]))
 }
 
 /// The figure.

@@ -1,13 +1,14 @@
 //! Target against reference: every evaluation, the result sets, and answers that contradict each other.
 
 use super::{LEAST, marker_entry, pooled, seconds_list};
+use crate::evaluate::individual::SKIPPED;
 use crate::report::figure::canvas::{Align, Drawing};
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Shape, Stroke};
 use crate::report::figure::scale::{Scale, grouped, short};
 use crate::report::figure::{Data, Figure};
 use crate::report::series::{Thinned, thin};
-use crate::report::study::{Study, disagree};
+use crate::report::study::{Run, Study, disagree};
 
 /// Light points that a plot holds.
 const MOST_POINTS: usize = 4000;
@@ -17,7 +18,7 @@ const SIZE: (f64, f64) = (760.0, 560.0);
 
 /// All light points, as (target seconds, reference seconds).
 fn evaluations(study: &Study) -> Vec<(f64, f64)> {
-    let rows = study.runs().flat_map(|run| &run.evaluations).filter(|row| row.valid);
+    let rows = study.runs().flat_map(Run::sample).filter(|row| row.valid && row.reference_result != SKIPPED);
     rows.map(|row| (row.target_seconds.max(LEAST), row.reference_seconds.max(LEAST))).collect()
 }
 
@@ -41,7 +42,7 @@ pub(super) fn figure(study: &Study) -> Figure {
         drawing = Ok(canvas);
     }
     let limits = seconds_list(limits(study));
-    let cut = if study.runs().any(|run| run.config.variant.is_frugal()) { super::solved::GIVEN_UP } else { "" };
+    let cut = super::solved::given_up(study);
     Figure {
         name: "scatter",
         title: "Target against reference",
@@ -59,7 +60,7 @@ pub(super) fn figure(study: &Study) -> Figure {
 }
 
 fn limits(study: &Study) -> Vec<f64> {
-    let search = study.runs().map(crate::report::study::Run::limit_seconds);
+    let search = study.runs().map(Run::limit_seconds);
     let results = study.runs().flat_map(|run| &run.result_set).map(|row| row.limit_seconds);
     let mut limits: Vec<f64> = search.chain(results).collect();
     limits.sort_by(f64::total_cmp);
@@ -69,7 +70,7 @@ fn limits(study: &Study) -> Vec<f64> {
 
 fn draw(study: &Study, points: &[(f64, f64)]) -> (Drawing, Thinned) {
     let (target, reference) = study.solvers();
-    let results: Vec<_> = study.runs().flat_map(crate::report::study::Run::results).collect();
+    let results: Vec<_> = study.runs().flat_map(Run::results).collect();
     let times = points.iter().flat_map(|(x, y)| [*x, *y]);
     let times = times.chain(results.iter().flat_map(|member| [member.target_seconds, member.reference_seconds]));
     let scale = Scale::logarithmic(times.chain(limits(study)).chain([LEAST]));
@@ -92,7 +93,7 @@ fn draw(study: &Study, points: &[(f64, f64)]) -> (Drawing, Thinned) {
     }
     for (number, arm) in study.arms.iter().enumerate() {
         for run in &arm.runs {
-            for member in run.results() {
+            for member in run.results().into_iter().filter(|member| member.reference_result != SKIPPED) {
                 let at = (member.target_seconds.max(LEAST), member.reference_seconds.max(LEAST));
                 let title = format!(
                     "{}, individual {}: {} s {}, {} s {}",
@@ -215,7 +216,7 @@ fn data(study: &Study) -> Data {
                     reference.1.to_string(),
                 ]);
             };
-            for row in run.evaluations.iter().filter(|row| row.valid) {
+            for row in run.sample().filter(|row| row.valid) {
                 let target = (row.target_result.as_str(), row.target_seconds);
                 push(row.id, "evaluation", target, (&row.reference_result, row.reference_seconds));
             }

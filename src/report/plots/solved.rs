@@ -45,9 +45,18 @@ fn lack(pools: &[Pool]) -> Option<String> {
     empty.then(|| "No run has a population yet, so there is no result set to time.".into())
 }
 
-/// What a reader must know of the times of a frugal search.
-pub(super) const GIVEN_UP: &str = " The search stopped the reference after an eighth of the limit, and then the target too: such runs \
-    count as unsolved, although more time might have been enough.";
+/// What a reader must know of the times of a search that gives scripts up early.
+pub(super) fn given_up(study: &Study) -> &'static str {
+    if study.runs().any(|run| run.screening.ladder.is_some()) {
+        " The search only screened: its times may lack a solver's start, most scripts were not given to the reference, and the \
+         target had the whole limit only where a reference answered. Runs that were left out or stopped count as unsolved."
+    } else if study.runs().any(|run| run.config.variant.is_frugal()) {
+        " The search stopped the reference after an eighth of the limit, and then the target too: such runs count as unsolved, \
+         although more time might have been enough."
+    } else {
+        ""
+    }
+}
 
 /// Where the times come from, in words.
 fn source(study: &Study, pools: &[Pool]) -> String {
@@ -65,7 +74,7 @@ fn source(study: &Study, pools: &[Pool]) -> String {
         )
     };
     let is_cut = study.runs().any(|run| run.result_set.is_empty() && run.config.variant.is_frugal());
-    let cut = if is_cut { GIVEN_UP } else { "" };
+    let cut = if is_cut { given_up(study) } else { "" };
     format!("CPU time; {whence}; limit {limits}. Result sets of {}, repeats pooled.{cut}", pooled(study))
 }
 

@@ -28,7 +28,7 @@ pub fn operator_yields<'a>(runs: impl Iterator<Item = &'a Run>) -> Vec<OperatorY
     let mut yields: BTreeMap<(bool, String), OperatorYield> = BTreeMap::new();
     for run in runs {
         let suspected: std::collections::BTreeSet<u32> = run.defects.iter().map(|defect| defect.record.id).collect();
-        for row in &run.evaluations {
+        for row in run.sample() {
             let name = name(&row.origin, &row.operator);
             let entry = yields.entry((!row.parents.is_empty(), name.clone())).or_default();
             entry.name = name;

@@ -1,6 +1,7 @@
 //! What a report is about: runs, grouped into arms that are compared.
 
 mod arms;
+mod evaluations;
 mod run;
 mod triaged;
 

@@ -3,17 +3,20 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use super::evaluations::{Evaluations, Sums, is_sampled};
 use super::instance_in;
 use super::triaged::Triaged;
-use crate::config::{Config, Settings};
+use crate::config::{Config, Screening, Settings};
 use crate::evaluate::runtime::{is_solved_as_recorded, ran_out_as_recorded};
 use crate::experiment::Discovery;
 use crate::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::record::format::{Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary};
 use crate::record::{
-    RecordedDefect, names, read_defects, read_environment, read_json, read_members, read_rows, read_summary, version,
+    RecordedDefect, names, read_defects, read_environment, read_json, read_members, read_rows, read_screening,
+    read_summary, version,
 };
 use crate::report::error::ReportError;
+use crate::solver::answer::Answer;
 
 /// A run as it is recorded so far.
 #[derive(Clone, Debug)]
@@ -30,7 +33,7 @@ pub struct Run {
     pub environment: Option<Environment>,
     /// What it came to when it stopped; none while it goes on.
     pub summary: Option<Summary>,
-    /// All evaluations, in the order in which they ended.
+    /// The evaluations, in the order in which they ended. Of more than 100,000: a sample, the members and the suspicions.
     pub evaluations: Vec<EvaluationRow>,
     /// All generations.
     pub generations: Vec<GenerationRow>,
@@ -49,6 +52,12 @@ pub struct Run {
     /// When it came upon its distinct defects, of an experiment's run whose triage is over.
     pub discovery: Option<Discovery>,
     by_id: BTreeMap<u32, usize>,
+    /// Over all evaluations.
+    pub(in crate::report) sums: Sums,
+    /// One generation of so many is in the sample; 1 if all are.
+    pub(in crate::report) stride: u32,
+    /// How it screened its scripts.
+    pub(in crate::report) screening: Screening,
 }
 
 /// A finding of a run's hunt.
@@ -89,11 +98,16 @@ impl Run {
         let config_text =
             std::fs::read_to_string(&config_path).map_err(|source| ReportError::Read { path: config_path, source })?;
         let environment = root.join(names::ENVIRONMENT).is_file().then(|| read_environment(root)).transpose()?;
-        let evaluations: Vec<EvaluationRow> = read_rows(&root.join(names::EVALUATIONS))?;
+        let (summary, defects) = (read_summary(root)?, read_defects(root)?);
+        // Which of the two populations counts is known only when the rows are counted.
+        let (of_the_end, of_checkpoint) = (read_members(root, true), read_members(root, false));
+        let members = [&of_the_end, &of_checkpoint].into_iter().flatten().flatten().copied();
+        let wanted = members.chain(defects.iter().map(|defect| defect.record.id)).collect();
+        let Evaluations { sums, stride, rows: evaluations } =
+            Evaluations::read(&root.join(names::EVALUATIONS), &wanted)?;
         let by_id = evaluations.iter().enumerate().map(|(index, row)| (row.id, index)).collect();
         // A run that goes on keeps the results of its last stop until it ends; they are not those of its evaluations.
-        let count = evaluations.len() as u64;
-        let summary = read_summary(root)?.filter(|summary| summary.evaluations == count);
+        let summary = summary.filter(|summary| summary.evaluations == sums.count as u64);
         let is_over = summary.is_some();
         Ok(Run {
             root: root.to_owned(),
@@ -103,12 +117,15 @@ impl Run {
             environment,
             summary,
             by_id,
+            sums,
+            stride,
+            screening: read_screening(root)?,
             evaluations,
             generations: read_rows(&root.join(names::GENERATIONS))?,
             front: if is_over { read_rows(&root.join(names::FRONT))? } else { Vec::new() },
-            members: read_members(root, is_over)?,
+            members: if is_over { of_the_end } else { of_checkpoint }?,
             result_set: read_rows(&root.join(names::RESULT_SET))?,
-            defects: read_defects(root)?,
+            defects,
             findings: findings(&root.join(names::HUNT))?,
             triaged: Triaged::read(&root.join(names::TRIAGE))?,
             discovery: root.join(names::TRIAGED).is_file().then(|| Discovery::read(root)).transpose()?,
@@ -120,19 +137,24 @@ impl Run {
         self.by_id.get(&id).map(|index| &self.evaluations[*index])
     }
 
-    /// CPU seconds of a timing run.
+    /// The evaluations that stand for all: of a long run, those of every so many generations.
+    pub(in crate::report) fn sample(&self) -> impl Iterator<Item = &EvaluationRow> {
+        self.evaluations.iter().filter(|row| is_sampled(row, self.stride))
+    }
+
+    /// CPU seconds of a timing run; with a ladder, of its last step.
     pub fn limit_seconds(&self) -> f64 {
-        self.config.limit.as_secs_f64()
+        self.screening.ladder.map_or(self.config.limit, |rungs| rungs.last).as_secs_f64()
     }
 
     /// CPU seconds that the search paid for so far.
     pub fn charged_seconds(&self) -> f64 {
-        self.evaluations.iter().map(|row| row.charged_seconds.unwrap_or(row.solver_seconds)).sum()
+        self.sums.charged_seconds
     }
 
     /// CPU seconds of all evaluations' solver runs so far.
     pub fn solver_seconds(&self) -> f64 {
-        self.evaluations.iter().map(|row| row.solver_seconds).sum()
+        self.sums.solver_seconds
     }
 
     /// CPU seconds of all solver runs, those that confirmed too; not known while it goes on.
@@ -162,7 +184,17 @@ impl Run {
     pub fn results(&self) -> Vec<Member> {
         if !self.is_measured() {
             let rows = self.members.iter().filter_map(|id| self.evaluation(*id));
-            return rows.map(|row| Member::of_search(row, self.limit_seconds())).collect();
+            let member = |row: &EvaluationRow| {
+                // The ladder's limit of work may end its last step early.
+                let is_last_step = self.screening.ladder.is_some()
+                    && row.target_result == Answer::Timeout.name()
+                    && is_solved_as_recorded(&row.reference_result);
+                Member::of_search(
+                    row,
+                    self.limit_seconds().min(if is_last_step { row.target_seconds } else { f64::INFINITY }),
+                )
+            };
+            return rows.map(member).collect();
         }
         self.result_set.iter().map(Member::from).collect()
     }

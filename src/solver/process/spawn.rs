@@ -35,7 +35,7 @@ const BUSY_ATTEMPTS: u32 = 50;
 const BUSY_PAUSE: Duration = Duration::from_millis(10);
 
 /// The kernel's limits on a child.
-type Rlimits = [(libc::__rlimit_resource_t, libc::rlimit); 6];
+pub(super) type Rlimits = [(libc::__rlimit_resource_t, libc::rlimit); 6];
 
 /// A started process, not yet reaped.
 pub(super) struct Child {
@@ -99,14 +99,19 @@ pub(super) fn spawn(
     unreachable!("the last attempt returns")
 }
 
-/// What standard input reads, and for each output the end that we read, without waiting, and the child's.
+/// What standard input reads, and the two outputs.
 fn streams() -> io::Result<(std::fs::File, [(OwnedFd, OwnedFd); 2])> {
+    Ok((std::fs::File::open("/dev/null")?, outputs()?))
+}
+
+/// For each output the end that we read, without waiting, and the child's.
+pub(super) fn outputs() -> io::Result<[(OwnedFd, OwnedFd); 2]> {
     let pipe = || -> io::Result<(OwnedFd, OwnedFd)> {
         let (ours, theirs) = pipe2(OFlag::O_CLOEXEC)?;
         fcntl(&ours, FcntlArg::F_SETFL(OFlag::O_NONBLOCK))?;
         Ok((ours, theirs))
     };
-    Ok((std::fs::File::open("/dev/null")?, [pipe()?, pipe()?]))
+    Ok([pipe()?, pipe()?])
 }
 
 /// Starts the program once. `descriptors` are pairs of ours and the number in the child.
@@ -197,7 +202,7 @@ fn environment(command: &Command) -> Vec<(OsString, OsString)> {
 
 /// The kernel's limits for `limits`, each with a hard limit, so that the process cannot raise it. None is set on the number of
 /// processes: the kernel counts all those of the user.
-fn rlimits(limits: &Limits, brand: Option<Brand>) -> Rlimits {
+pub(super) fn rlimits(limits: &Limits, brand: Option<Brand>) -> Rlimits {
     let same = |value: u64| {
         let value = if value == u64::MAX { libc::RLIM_INFINITY } else { value };
         libc::rlimit { rlim_cur: value, rlim_max: value }

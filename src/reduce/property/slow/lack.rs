@@ -7,6 +7,8 @@ use crate::evaluate::individual::Timed;
 use crate::evaluate::runtime::ran_out;
 use crate::oracle::OracleError;
 use crate::oracle::candidate::{REFERENCE_SHARE, is_quick};
+use crate::oracle::prover::Question;
+use crate::reduce::property::Rigour;
 use crate::smtlib::script::Script;
 use crate::solver::answer::Answer;
 use crate::solver::process::Interrupt;
@@ -18,7 +20,7 @@ impl Slow<'_> {
     /// [`OracleError`]
     pub fn lack(&self, script: &Script, interrupt: &Interrupt) -> Result<String, OracleError> {
         let limit = self.settings.limit;
-        Ok(match self.lack_within(script, limit, interrupt)? {
+        Ok(match self.lack_within(script, (limit, Rigour::Input), interrupt)? {
             Ok(timed) => {
                 let Timed { answer, cpu_seconds, .. } = timed;
                 let target = self.target.name();
@@ -35,26 +37,27 @@ impl Slow<'_> {
     /// # Errors
     /// [`OracleError`]
     pub fn lack_at_first_look(&self, script: &Script, interrupt: &Interrupt) -> Result<Option<String>, OracleError> {
-        Ok(self.lack_within(script, self.look(), interrupt)?.err())
+        Ok(self.lack_within(script, (self.look(), Rigour::Look), interrupt)?.err())
     }
 
     /// The target's run under a limit, if it is slow; else why it is not, in words.
     fn lack_within(
         &self,
         script: &Script,
-        limit: Duration,
+        (limit, rigour): (Duration, Rigour),
         interrupt: &Interrupt,
     ) -> Result<Result<Timed, String>, OracleError> {
         let (target, reference) = (self.target.name(), self.reference.name());
         let reference_limit = self.settings.reference_limit;
-        let timed = self.ask_reference(script, false, interrupt)?;
+        let timed = self.run_reference(rigour.prover(self.reference, interrupt), script, false, interrupt)?;
         if let Some(refusal) = refusal(reference, &timed.answer) {
             return Ok(Err(refusal));
         }
         if !is_quick(&timed, reference_limit * REFERENCE_SHARE) {
             return Ok(Err(not_quick(reference, &timed, reference_limit.as_secs_f64())));
         }
-        let timed = self.ask_target(script, None, limit, interrupt)?;
+        let question = Question { script, seed: None, limit, check_model: false };
+        let timed = self.run_target(rigour.prover(self.target, interrupt), &question, interrupt)?;
         if let Some(refusal) = refusal(target, &timed.answer) {
             return Ok(Err(refusal));
         }

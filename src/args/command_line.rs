@@ -1,0 +1,69 @@
+//! The whole command line: [`Cli`] as it was released, and the options that came later.
+
+use clap::{Arg, ArgMatches, Command, CommandFactory, FromArgMatches};
+
+use super::{Cli, Verb};
+use crate::cmd::fuzz::{self, Added};
+use crate::cmd::output::StandardOutput;
+use crate::exit::Status;
+use crate::solver::executor::Choice;
+use crate::solver::process::Interrupt;
+
+const EXECUTOR: &str = "executor";
+/// The subcommands that screen scripts.
+const SCREENING: [&str; 5] = ["fuzz", "hunt", "reduce", "triage", "experiment"];
+
+/// What the program was asked for.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct CommandLine {
+    /// The subcommand with its arguments.
+    pub cli: Cli,
+    executor: Choice,
+    of_fuzz: Added,
+}
+
+impl CommandLine {
+    /// Its definition.
+    pub fn command() -> Command {
+        let executor = Arg::new(EXECUTOR)
+            .long(EXECUTOR)
+            .env(Choice::VARIABLE)
+            .hide_env_values(true)
+            .global(true)
+            .value_name("HOW")
+            .value_parser(clap::value_parser!(Choice))
+            .help_heading("General")
+            .help("How solvers screen scripts. What is reported always comes from a new process [default: auto]");
+        Cli::command().mut_subcommands(|verb| {
+            let verb = if verb.get_name() == "fuzz" { Added::augment(verb) } else { verb };
+            if SCREENING.contains(&verb.get_name()) { verb.arg(executor.clone()) } else { verb }
+        })
+    }
+
+    /// Reads the arguments of this process.
+    ///
+    /// # Errors
+    /// What to tell the user: a mistake, or the help that was asked for.
+    pub fn try_parse() -> Result<Self, clap::Error> {
+        let matches = Self::command().try_get_matches()?;
+        let executor = |(_, verb): (&str, &ArgMatches)| verb.try_get_one(EXECUTOR).ok().flatten().copied();
+        Ok(CommandLine {
+            cli: Cli::from_arg_matches(&matches)?,
+            executor: matches.subcommand().and_then(executor).unwrap_or_default(),
+            of_fuzz: matches.subcommand_matches("fuzz").map(Added::of).unwrap_or_default(),
+        })
+    }
+
+    /// Does it.
+    ///
+    /// # Errors
+    /// Those of the subcommand.
+    pub fn run(&self, interrupt: &Interrupt, output: &mut StandardOutput) -> anyhow::Result<Status> {
+        self.executor.apply();
+        match &self.cli.verb {
+            Verb::Fuzz(args) => fuzz::run_with((args, &self.of_fuzz), interrupt, output),
+            verb => verb.run(self.cli.verbose, interrupt, output),
+        }
+    }
+}

@@ -1,0 +1,27 @@
+//! How a run screens its scripts: `screening.toml`. A run without that file has one reference and no ladder.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::screen::Rungs;
+
+/// What decides a run besides its [`Config`](super::Config).
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case", default)]
+pub(crate) struct Screening {
+    /// The references that are asked where the first one gives no answer.
+    pub(crate) further_references: Vec<String>,
+    /// How many further slots of each generation hold scripts of the smallest-first source.
+    pub(crate) small_slots: u32,
+    /// The limits as they were calibrated; none if each script gets the whole limit.
+    pub(crate) ladder: Option<Rungs>,
+}
+
+impl Screening {
+    /// The CPU time after which a target's timeout beside a quick reference makes a candidate, in a run with this limit. With a
+    /// ladder such a run went on past the first limit, and a limit of work may have ended it before the last.
+    pub(crate) fn slow_after(&self, limit: Duration) -> Duration {
+        self.ladder.map_or(limit, |rungs| rungs.first)
+    }
+}

@@ -1,0 +1,55 @@
+//! What a user asks of a run's screening, and what the run then gets.
+
+use anyhow::ensure;
+
+use crate::config::{Config, ConfigError, Screening, is_another};
+use crate::oracle::model_search;
+use crate::search::Variant;
+
+/// What is asked. The default is what experiments get, whose arms must be measured alike.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ScreeningAsked {
+    /// References beside the first.
+    pub(crate) further_references: Vec<String>,
+    /// Whether the default search uses the ladder of limits.
+    pub(crate) ladder: bool,
+    /// Whether the default search uses the smallest-first source.
+    pub(crate) small: bool,
+}
+
+impl ScreeningAsked {
+    /// Whether a new run has a ladder.
+    ///
+    /// # Errors
+    /// References that it could not use.
+    pub(super) fn has_ladder(&self, config: &Config) -> anyhow::Result<bool> {
+        let has_ladder = self.ladder && config.variant == Variant::Diverse;
+        ensure!(
+            config.reference != model_search::NAME,
+            "{} cannot say unsat, so it needs a solver beside it: add --reference SOLVER",
+            model_search::NAME
+        );
+        ensure!(
+            has_ladder || self.further_references.is_empty(),
+            "only the ladder of limits asks several references: name one, or leave out --variant and --no-ladder"
+        );
+        Ok(has_ladder)
+    }
+
+    /// The further slots of each generation for the smallest-first source. Its scripts take about a third of the solver time.
+    pub(super) fn small_slots(&self, config: &Config) -> u32 {
+        if self.small && config.variant == Variant::Diverse { config.population } else { 0 }
+    }
+
+    /// Refuses what would change a run that is resumed.
+    pub(super) fn check_same_as(&self, run: &Screening) -> Result<(), ConfigError> {
+        let is_same = |(asked, recorded): (&String, &String)| !is_another(Some(asked), recorded);
+        let (asked, recorded) = (&self.further_references, &run.further_references);
+        let differ = asked.len() != recorded.len() || !asked.iter().zip(recorded).all(is_same);
+        match () {
+            () if !asked.is_empty() && differ => Err(ConfigError::FixedOnResume { key: "reference" }),
+            () if !self.ladder && run.ladder.is_some() => Err(ConfigError::FixedOnResume { key: "no-ladder" }),
+            () => Ok(()),
+        }
+    }
+}

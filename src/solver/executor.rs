@@ -1,0 +1,97 @@
+//! How a solver is run on one script: as a new process, or as a child of a fork server.
+//!
+//! A fork server only screens. What a report shows comes from a new process, whose command a reader can repeat.
+
+mod check;
+mod forking;
+mod preamble;
+
+use std::fmt::Debug;
+use std::panic::RefUnwindSafe;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+pub(super) use check::fastest;
+
+use super::process::{Command, Interrupt, Limits, Pause, ProcessError, Run, SCRIPT, Scratch, run_pausing};
+
+/// Runs a solver's command on a script.
+pub(super) trait Executor: Debug + Send + Sync + RefUnwindSafe {
+    /// Runs `command` in a scratch folder in which `script` is the file [`SCRIPT`]. Every limit holds, and no process of the
+    /// run is left.
+    fn execute(&self, task: Task<'_>, limits: &Limits, interrupt: &Interrupt) -> Result<Run, ProcessError>;
+
+    /// Whether it forks.
+    fn forks(&self) -> bool;
+}
+
+/// One run of a solver.
+pub(super) struct Task<'a> {
+    pub(super) command: Command,
+    pub(super) script: &'a str,
+    /// Whether the solver is instrumented, so that the compiler's coverage runtime may write files.
+    pub(super) writes_coverage: bool,
+    pub(super) pause: Option<Pause<'a>>,
+}
+
+impl Task<'_> {
+    fn scratch(&self) -> Result<Scratch, ProcessError> {
+        let mut scratch = Scratch::new()?;
+        scratch.write(SCRIPT, self.script.as_bytes())?;
+        Ok(scratch)
+    }
+}
+
+/// Starts a process for each run.
+#[derive(Debug)]
+pub(super) struct NewProcess;
+
+impl Executor for NewProcess {
+    fn execute(&self, task: Task<'_>, limits: &Limits, interrupt: &Interrupt) -> Result<Run, ProcessError> {
+        let scratch = task.scratch()?;
+        let mut command = task.command.in_folder(scratch.path());
+        if task.writes_coverage {
+            // Before the command's own variables, which may say otherwise.
+            command.environment.insert(0, ("GCOV_PREFIX".into(), scratch.path().into()));
+        }
+        run_pausing((command, task.pause), limits, interrupt)
+    }
+
+    fn forks(&self) -> bool {
+        false
+    }
+}
+
+/// Which executor screens scripts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
+pub(crate) enum Choice {
+    /// A fork server where the solver allows one, else new processes
+    #[default]
+    Auto,
+    /// A new process for each run
+    Process,
+}
+
+static ONLY_PROCESSES: AtomicBool = AtomicBool::new(false);
+
+impl Choice {
+    /// The variable that stands for `--executor`, also for the processes of an experiment.
+    pub(crate) const VARIABLE: &str = "MULSTRINGFUZZ_EXECUTOR";
+
+    /// Makes this the choice for all solvers of this process.
+    pub(crate) fn apply(self) {
+        ONLY_PROCESSES.store(self == Choice::Process, Ordering::Relaxed);
+    }
+
+    /// The choice of this process.
+    pub(crate) fn current() -> Self {
+        if ONLY_PROCESSES.load(Ordering::Relaxed) { Choice::Process } else { Choice::Auto }
+    }
+
+    /// The word on the command line.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Choice::Auto => "auto",
+            Choice::Process => "process",
+        }
+    }
+}

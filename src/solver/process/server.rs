@@ -1,0 +1,277 @@
+//! The client of a fork server: a solver that has set itself up once, and forks for each script.
+//!
+//! `launchers/fork_server.c` is the other side. A forked child is our own child, so it is watched, limited and cleaned up by the
+//! same code as a new process.
+
+use std::fs::File;
+use std::io::{self, IoSlice, Write};
+use std::os::fd::{AsFd, AsRawFd, FromRawFd, OwnedFd, RawFd};
+use std::os::unix::ffi::OsStrExt;
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
+use std::sync::{LazyLock, Mutex, PoisonError, mpsc};
+use std::time::{Duration, Instant};
+
+use nix::errno::Errno;
+use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
+use nix::sys::memfd::{MFdFlags, memfd_create};
+use nix::sys::socket::{AddressFamily, ControlMessage, MsgFlags, SockFlag, SockType, recv, sendmsg, socketpair};
+use nix::unistd::Pid;
+
+use super::brand::Brand;
+use super::capture::Capture;
+use super::cgroup::Cgroup;
+use super::group::Group;
+use super::spawn::{self, Child};
+use super::status::{children, cpu_clock};
+use super::watch::{self, LONGEST_SLEEP, Pause, Started};
+use super::{Command, Interrupt, Limits, Run, Scratch, patiently};
+
+/// The script's name in a run's folder: short and fixed, because some solvers print it in their messages.
+pub(crate) const SCRIPT: &str = "instance.smt2";
+/// The library, as `build.rs` compiled it.
+const LIBRARY: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/fork_server.so"));
+/// The numbers under which a server finds its socket and the library.
+const CONTROL_DESCRIPTOR: RawFd = 198;
+const LIBRARY_DESCRIPTOR: RawFd = 199;
+/// How long a server may take to reply before it counts as dead.
+const PATIENCE: Duration = Duration::from_secs(10);
+
+/// CPU time of living servers, which the kernel adds to that of our children only when they have ended.
+static UNREAPED_NANOSECONDS: AtomicU64 = AtomicU64::new(0);
+static LIVING: AtomicUsize = AtomicUsize::new(0);
+
+/// CPU seconds of the servers that live now.
+pub(crate) fn servers_cpu_seconds() -> f64 {
+    UNREAPED_NANOSECONDS.load(Ordering::Relaxed) as f64 / 1e9
+}
+
+/// Why a server did not start, or did not fork. It says nothing about a script.
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum NotServed {
+    #[error("it starts threads or processes before it reads a script")]
+    Threads,
+    #[error("it sets a timer before it reads a script")]
+    Timer,
+    #[error("it does not stop where it reads a script")]
+    Ended,
+    #[error("interrupted")]
+    Interrupted,
+    #[error("{0}")]
+    System(#[from] io::Error),
+}
+
+/// What a child is to do.
+#[derive(Clone, Copy)]
+pub(crate) struct Fork<'a> {
+    /// Its folder, which holds the script.
+    pub(crate) folder: &'a Path,
+    /// Bytes at the script's beginning that the server's preamble stood for.
+    pub(crate) skipped: usize,
+    /// If not 0, so many blanks follow the script, and the child exits when it has read them.
+    pub(crate) blanks: usize,
+    pub(crate) pause: Option<Pause<'a>>,
+}
+
+/// A running server. Many threads may use it at once. Dropping it ends it.
+pub(crate) struct Server {
+    program: PathBuf,
+    pid: Pid,
+    /// What it printed before it was ready.
+    printed: Vec<u8>,
+    line: Mutex<Line>,
+    _scratch: Scratch,
+}
+
+/// What one thread at a time may use of a server.
+struct Line {
+    control: OwnedFd,
+    group: Group,
+    /// The server's CPU time that is counted already.
+    counted: Duration,
+    /// A reply that comes late would be taken for that to the next request.
+    is_broken: bool,
+}
+
+impl std::fmt::Debug for Server {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Server").field("program", &self.program).field("pid", &self.pid).finish_non_exhaustive()
+    }
+}
+
+impl Server {
+    /// Starts `command`, whose script is [`SCRIPT`], and waits until it has read `preamble`.
+    pub(crate) fn start(command: Command, preamble: &str, interrupt: &Interrupt) -> Result<Self, NotServed> {
+        let mut scratch = Scratch::new().map_err(io::Error::other)?;
+        scratch.write(SCRIPT, preamble.as_bytes()).map_err(io::Error::other)?;
+        let pair = socketpair(AddressFamily::Unix, SockType::SeqPacket, None, SockFlag::SOCK_CLOEXEC);
+        let (control, theirs) = pair.map_err(io::Error::from)?;
+        let mut library = File::from(memfd_create("fork_server.so", MFdFlags::MFD_CLOEXEC).map_err(io::Error::from)?);
+        library.write_all(LIBRARY)?;
+        let program = command.program.clone();
+        let command = command
+            .in_folder(scratch.path())
+            .inherit(CONTROL_DESCRIPTOR, theirs)
+            .inherit(LIBRARY_DESCRIPTOR, library.into())
+            .env("MULSTRINGFUZZ_SERVER", "1")
+            .env("LD_PRELOAD", format!("/proc/self/fd/{LIBRARY_DESCRIPTOR}"))
+            // Or each child would look the same symbols up again.
+            .env("LD_BIND_NOW", "1");
+        let (Child { pid, stdout, stderr, .. }, cgroup) = spawn_lasting(command)?;
+        let line = Line { control, group: Group::new(pid, None, cgroup), counted: Duration::ZERO, is_broken: false };
+        LIVING.fetch_add(1, Ordering::Relaxed);
+        let mut server = Server { program, pid, printed: Vec::new(), line: Mutex::new(line), _scratch: scratch };
+        let line = server.line.get_mut().unwrap_or_else(PoisonError::into_inner);
+        match line.reply(interrupt)? {
+            0 if children(pid.as_raw()).is_empty() => {}
+            0 | 1 => return Err(NotServed::Threads),
+            _ => return Err(NotServed::Timer),
+        }
+        for pipe in [stdout, stderr] {
+            let mut capture = Capture::new(pipe, usize::MAX, None);
+            capture.drain();
+            server.printed.extend(capture.into_kept());
+        }
+        Ok(server)
+    }
+
+    /// How many servers this process has.
+    pub(crate) fn living() -> usize {
+        LIVING.load(Ordering::Relaxed)
+    }
+
+    /// What it printed on both outputs for its preamble.
+    pub(crate) fn printed(&self) -> &[u8] {
+        &self.printed
+    }
+
+    /// Forks, and watches the child as [`run`](super::run) does. The run's CPU time includes that of the fork.
+    pub(crate) fn run(&self, fork: Fork<'_>, limits: &Limits, interrupt: &Interrupt) -> Result<Run, NotServed> {
+        let (brand, cgroup) = (Brand::next(), Cgroup::next());
+        let [(stdout, their_stdout), (stderr, their_stderr)] = patiently(spawn::outputs)?;
+        let mut descriptors = vec![their_stdout.as_raw_fd(), their_stderr.as_raw_fd()];
+        descriptors.extend(cgroup.as_ref().map(|cgroup| cgroup.descriptor().as_raw_fd()));
+        let request = request(fork, limits, brand);
+        let (pid, forking) = {
+            let mut line = self.line.lock().unwrap_or_else(PoisonError::into_inner);
+            let pid = line.ask(&request, &descriptors)?;
+            (pid, line.newly_used(self.pid))
+        };
+        drop((their_stdout, their_stderr));
+        let pidfd = match patiently(|| pidfd_open(pid)) {
+            Ok(pidfd) => pidfd,
+            Err(error) => {
+                Group::new(pid, brand, cgroup).kill_and_reap()?;
+                return Err(error.into());
+            }
+        };
+        let started = Started {
+            child: Child { pid, pidfd, stdout, stderr, observer: None },
+            program: &self.program,
+            at: Instant::now(),
+            brand,
+            cgroup,
+            folder: Some(fork.folder.to_owned()),
+            graceful: None,
+            // Most children end before that, and a look costs a tenth of such a run.
+            first_look: LONGEST_SLEEP,
+            pause: fork.pause,
+        };
+        let run = watch::to_its_end(started, limits, interrupt).map_err(io::Error::other)?;
+        Ok(Run { cpu_seconds: run.cpu_seconds + forking.as_secs_f64(), ..run })
+    }
+}
+
+impl Line {
+    /// Sends a request, and returns the child.
+    fn ask(&mut self, request: &[u8], descriptors: &[RawFd]) -> Result<Pid, NotServed> {
+        if std::mem::replace(&mut self.is_broken, true) {
+            return Err(NotServed::Ended);
+        }
+        let (parts, passed) = ([IoSlice::new(request)], [ControlMessage::ScmRights(descriptors)]);
+        sendmsg::<()>(self.control.as_raw_fd(), &parts, &passed, MsgFlags::MSG_NOSIGNAL, None)
+            .map_err(io::Error::from)?;
+        // No interrupt: a child that nobody learns of would run on.
+        let reply = self.reply(&Interrupt::new())?;
+        self.is_broken = false;
+        if reply > 0 { Ok(Pid::from_raw(reply)) } else { Err(io::Error::from_raw_os_error(-reply).into()) }
+    }
+
+    fn reply(&self, interrupt: &Interrupt) -> Result<i32, NotServed> {
+        let until = Instant::now() + PATIENCE;
+        let timeout = PollTimeout::try_from(LONGEST_SLEEP).unwrap_or(PollTimeout::MAX);
+        while !interrupt.is_set() {
+            match poll(&mut [PollFd::new(self.control.as_fd(), PollFlags::POLLIN)], timeout) {
+                Ok(0) | Err(Errno::EINTR) if Instant::now() < until => {}
+                Ok(1) => {
+                    let mut word = [0; 4];
+                    let length = recv(self.control.as_raw_fd(), &mut word, MsgFlags::MSG_DONTWAIT);
+                    return if length == Ok(word.len()) { Ok(i32::from_ne_bytes(word)) } else { Err(NotServed::Ended) };
+                }
+                _ => return Err(NotServed::Ended),
+            }
+        }
+        Err(NotServed::Interrupted)
+    }
+
+    /// The server's CPU time since the last fork. Its start is no script's cost, so the first fork gets none.
+    fn newly_used(&mut self, server: Pid) -> Duration {
+        let now = cpu_clock(server.as_raw()).unwrap_or_default().max(self.counted);
+        let before = std::mem::replace(&mut self.counted, now);
+        let used = now.saturating_sub(before);
+        UNREAPED_NANOSECONDS.fetch_add(used.as_nanos() as u64, Ordering::Relaxed);
+        if before.is_zero() { Duration::ZERO } else { used }
+    }
+}
+
+impl Drop for Line {
+    fn drop(&mut self) {
+        LIVING.fetch_sub(1, Ordering::Relaxed);
+        // It fails only if the server is reaped already.
+        self.group.kill_and_reap().ok();
+        UNREAPED_NANOSECONDS.fetch_sub(self.counted.as_nanos() as u64, Ordering::Relaxed);
+    }
+}
+
+/// The bytes of the library's `struct request`.
+fn request(fork: Fork<'_>, limits: &Limits, brand: Option<Brand>) -> Vec<u8> {
+    let limits = spawn::rlimits(limits, brand).into_iter();
+    let words = limits.flat_map(|(resource, limit)| [u64::from(resource), limit.rlim_cur, limit.rlim_max]);
+    let mut bytes: Vec<u8> =
+        words.chain([fork.skipped as u64, fork.blanks as u64]).flat_map(u64::to_ne_bytes).collect();
+    // The server is in another folder than we are.
+    let folder = std::path::absolute(fork.folder).unwrap_or_else(|_| fork.folder.to_owned());
+    bytes.extend(folder.as_os_str().as_bytes());
+    bytes.push(0);
+    bytes
+}
+
+/// Starts a server from a thread that never ends: the kernel kills a server and its children when that thread does.
+fn spawn_lasting(command: Command) -> io::Result<(Child, Option<Cgroup>)> {
+    type Order = (Command, mpsc::Sender<io::Result<(Child, Option<Cgroup>)>>);
+    static ORDERS: LazyLock<mpsc::Sender<Order>> = LazyLock::new(|| {
+        let (orders, received) = mpsc::channel::<Order>();
+        let start_all = move || {
+            for (command, result) in received {
+                let cgroup = Cgroup::next();
+                // Without a limit of CPU time and without a brand: a child can only lower what it inherits.
+                let limits = Limits { cpu_seconds: f64::INFINITY, ..Limits::cpu(0.0) };
+                let child = spawn::spawn(command, &limits, None, cgroup.as_ref()).map_err(io::Error::other);
+                result.send(child.map(|child| (child, cgroup))).ok();
+            }
+        };
+        // Without the thread every order fails, and solvers run as new processes.
+        std::thread::Builder::new().name("servers".to_owned()).spawn(start_all).ok();
+        orders
+    });
+    Group::prepare();
+    let (result, received) = mpsc::channel();
+    ORDERS.send((command, result)).ok();
+    received.recv().map_err(|_| io::Error::other("no thread could be started for it"))?
+}
+
+#[expect(unsafe_code, reason = "pidfd_open has no safe interface")]
+fn pidfd_open(pid: Pid) -> io::Result<OwnedFd> {
+    // SAFETY: the call reads no memory, and returns a new descriptor that nobody else owns.
+    unsafe { Ok(OwnedFd::from_raw_fd(Errno::result(libc::syscall(libc::SYS_pidfd_open, pid.as_raw(), 0))? as RawFd)) }
+}

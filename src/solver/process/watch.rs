@@ -1,0 +1,269 @@
+//! Watches a started process until it ends or reaches a limit, whoever started it.
+
+use std::io;
+use std::os::fd::{AsFd, AsRawFd, OwnedFd, RawFd};
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::{Duration, Instant};
+
+use nix::errno::Errno;
+use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
+
+use super::brand::Brand;
+use super::capture::Capture;
+use super::cgroup::Cgroup;
+use super::folder::Folder;
+use super::group::Group;
+use super::spawn::Child;
+use super::{Exit, Interrupt, Limits, ProcessError, Run, Signal, Stopped};
+
+/// How long a run sleeps at most between two looks at its CPU clocks: the overshoot of the CPU limit, per thread.
+pub(super) const LONGEST_SLEEP: Duration = Duration::from_millis(20);
+/// The same for a run that only elapsed time limits: there is nothing to overshoot, and looking costs time.
+const LONGEST_REST: Duration = Duration::from_millis(200);
+/// Who ends a whole job (a cluster at its time limit, a closing session) sends its processes the signal one after the
+/// other: how long after a child's death we wait for our own, and how often we look.
+const SAME_SIGNAL_PATIENCE: Duration = Duration::from_millis(500);
+const SAME_SIGNAL_LOOK: Duration = Duration::from_millis(5);
+
+static IN_FLIGHT: AtomicUsize = AtomicUsize::new(0);
+
+/// How many runs this process watches now.
+pub(crate) fn runs_in_flight() -> usize {
+    IN_FLIGHT.load(Ordering::Relaxed)
+}
+
+/// A point at which a run is stopped until somebody has decided whether it goes on. That saves starting it again.
+#[derive(Clone, Copy)]
+pub(crate) struct Pause<'a> {
+    /// The run's CPU seconds at that point.
+    pub(crate) after_seconds: f64,
+    /// Whether it goes on to its limit. If not, it ends as if that were reached.
+    pub(crate) goes_on: &'a dyn Fn() -> bool,
+}
+
+/// A child that has just started.
+pub(super) struct Started<'a> {
+    pub(super) child: Child,
+    pub(super) program: &'a Path,
+    pub(super) at: Instant,
+    pub(super) brand: Option<Brand>,
+    pub(super) cgroup: Option<Cgroup>,
+    /// Where it runs.
+    pub(super) folder: Option<PathBuf>,
+    /// As [`Command::graceful`](super::Command::graceful).
+    pub(super) graceful: Option<(Signal, Duration)>,
+    /// When its clocks are looked at first.
+    pub(super) first_look: Duration,
+    pub(super) pause: Option<Pause<'a>>,
+}
+
+/// Watches a child to its end, then kills and reaps all processes of its run.
+pub(super) fn to_its_end(started: Started<'_>, limits: &Limits, interrupt: &Interrupt) -> Result<Run, ProcessError> {
+    let Started { child, program, at: started, brand, cgroup, folder, graceful, first_look, pause } = started;
+    let Child { pid, pidfd, stdout, stderr, observer } = child;
+    let folder = folder.filter(|_| limits.file_bytes < u64::MAX);
+    let mut watch = Watch {
+        group: Group::new(pid, brand, cgroup),
+        folder: folder.map(|folder| Folder::new(folder, limits.file_bytes)),
+        pidfd,
+        stdout: Capture::new(stdout, limits.output_bytes, observer),
+        stderr: Capture::new(stderr, limits.output_bytes, None),
+        limits,
+        interrupt,
+        graceful,
+        started,
+        stopping: None,
+        pause,
+    };
+    IN_FLIGHT.fetch_add(1, Ordering::Relaxed);
+    let watched = watch.until_exit(first_look);
+    IN_FLIGHT.fetch_sub(1, Ordering::Relaxed);
+    // Whatever happened, nothing of the run may live on.
+    let usage = watch.group.kill_and_reap();
+    let wall_seconds = watch.started.elapsed().as_secs_f64();
+    let failed = |source: io::Error| ProcessError::Watch { program: program.to_owned(), source };
+    watched.map_err(|errno| failed(errno.into()))?;
+    let usage = usage.map_err(failed)?;
+    watch.stdout.drain();
+    watch.stderr.drain();
+    let told_to_end = matches!(usage.exit, Exit::Signal(libc::SIGTERM | libc::SIGINT | libc::SIGHUP));
+    let stopped = match watch.stopping {
+        Some(stopping) => Some(stopping.reason),
+        None if told_to_end && set_within(interrupt, SAME_SIGNAL_PATIENCE) => Some(Stopped::Interrupted),
+        None => usage.limit_reached(limits),
+    };
+    Ok(Run {
+        stdout_bytes: watch.stdout.total(),
+        truncated: watch.stdout.truncated() || watch.stderr.truncated(),
+        stdout: watch.stdout.into_kept(),
+        stderr: watch.stderr.into_kept(),
+        exit: usage.exit,
+        stopped,
+        cpu_seconds: usage.cpu_seconds,
+        wall_seconds,
+        peak_memory_bytes: usage.peak_memory_bytes,
+        preemptions: usage.preemptions,
+    })
+}
+
+/// Whether `interrupt` is set now or soon.
+fn set_within(interrupt: &Interrupt, patience: Duration) -> bool {
+    let until = Instant::now() + patience;
+    while !interrupt.is_set() && Instant::now() < until {
+        std::thread::sleep(SAME_SIGNAL_LOOK);
+    }
+    interrupt.is_set()
+}
+
+impl Limits {
+    fn longest_sleep(&self) -> Duration {
+        if self.cpu_seconds.is_finite() || self.memory_bytes < u64::MAX { LONGEST_SLEEP } else { LONGEST_REST }
+    }
+}
+
+/// A stop under way: why, and when `SIGKILL` follows.
+struct Stopping {
+    reason: Stopped,
+    kill_at: Instant,
+    killed: bool,
+}
+
+/// A run being watched.
+struct Watch<'a> {
+    group: Group,
+    folder: Option<Folder>,
+    pidfd: OwnedFd,
+    stdout: Capture,
+    stderr: Capture,
+    limits: &'a Limits,
+    interrupt: &'a Interrupt,
+    graceful: Option<(Signal, Duration)>,
+    /// Later by the time of a pause.
+    started: Instant,
+    stopping: Option<Stopping>,
+    /// Until it has come.
+    pause: Option<Pause<'a>>,
+}
+
+impl Watch<'_> {
+    /// Returns when the child has ended (it is not reaped yet), by itself or stopped by us.
+    fn until_exit(&mut self, first_look: Duration) -> Result<(), Errno> {
+        let mut next_look =
+            self.started + first_look.min(Duration::try_from_secs_f64(self.next_limit()).unwrap_or(first_look));
+        while !self.wait(next_look.saturating_duration_since(Instant::now()))? {
+            // Output wakes us too, and says nothing about the clocks.
+            if Instant::now() >= next_look || self.prints_too_much() || self.interrupt.is_set() {
+                next_look = Instant::now() + self.enforce();
+            }
+        }
+        Ok(())
+    }
+
+    /// Stops the run if it has reached a limit; says how long to sleep until the next look.
+    fn enforce(&mut self) -> Duration {
+        let now = Instant::now();
+        if let Some(stopping) = &mut self.stopping {
+            if self.interrupt.is_set() && stopping.reason != Stopped::Interrupted {
+                stopping.kill_at = now;
+            }
+            if now >= stopping.kill_at && !stopping.killed {
+                self.group.signal(Signal::SIGKILL);
+                stopping.killed = true;
+            }
+            return LONGEST_SLEEP;
+        }
+        let used = self.group.look();
+        // Time that the process spent waiting for a core is the machine's, not the solver's: on a loaded machine the
+        // guard would otherwise stop a busy solver before its CPU limit, and call that a timeout.
+        let wall = now.duration_since(self.started).as_secs_f64() - self.group.seconds_waiting_for_a_core();
+        let reason = if self.interrupt.is_set() {
+            Stopped::Interrupted
+        } else if used.cpu_seconds >= self.limits.cpu_seconds {
+            Stopped::Cpu
+        } else if wall >= self.limits.wall_seconds {
+            Stopped::Wall
+        } else if used.resident_bytes > self.limits.memory_bytes {
+            Stopped::Memory
+        } else if used.threads > self.limits.threads {
+            Stopped::Threads
+        } else if self.prints_too_much() || self.folder.as_mut().is_some_and(|folder| folder.is_too_full(now)) {
+            Stopped::Output
+        } else if let Some(pause) = self.pause.take_if(|pause| used.cpu_seconds >= pause.after_seconds) {
+            if self.goes_on_after(pause) {
+                return Duration::try_from_secs_f64(self.limits.cpu_seconds - used.cpu_seconds)
+                    .map_or(LONGEST_SLEEP, |left| left.min(LONGEST_SLEEP));
+            }
+            if self.interrupt.is_set() { Stopped::Interrupted } else { Stopped::Cpu }
+        } else {
+            let cpu_left = (self.next_limit() - used.cpu_seconds) / used.threads.max(1) as f64;
+            // Often at first, so that the memory of a quick run is seen as well.
+            let next_look = wall.clamp(0.002, self.limits.longest_sleep().as_secs_f64());
+            let left = cpu_left.min(self.limits.wall_seconds - wall).min(next_look);
+            // A millisecond at least, so that the last stretch before the limit is not spent spinning.
+            return Duration::from_secs_f64(left.max(0.001));
+        };
+        self.stop(reason, now);
+        LONGEST_SLEEP
+    }
+
+    /// The CPU seconds at which the run pauses or ends next.
+    fn next_limit(&self) -> f64 {
+        self.pause.map_or(f64::INFINITY, |pause| pause.after_seconds).min(self.limits.cpu_seconds)
+    }
+
+    fn goes_on_after(&mut self, pause: Pause<'_>) -> bool {
+        let paused = Instant::now();
+        self.group.signal(Signal::SIGSTOP);
+        IN_FLIGHT.fetch_sub(1, Ordering::Relaxed);
+        // A panic in the decision must not leave a stopped solver behind.
+        let goes_on = catch_unwind(AssertUnwindSafe(pause.goes_on)).unwrap_or_else(|panic| {
+            self.group.kill_and_reap().ok();
+            resume_unwind(panic)
+        });
+        IN_FLIGHT.fetch_add(1, Ordering::Relaxed);
+        if goes_on {
+            self.group.signal(Signal::SIGCONT);
+        }
+        self.started += paused.elapsed();
+        goes_on
+    }
+
+    fn prints_too_much(&self) -> bool {
+        self.stdout.total() + self.stderr.total() > self.limits.printed_bytes
+    }
+
+    /// Begins to stop the run: gently first if the command asks for it and the user does not wait.
+    fn stop(&mut self, reason: Stopped, now: Instant) {
+        let gentle = self.graceful.filter(|_| reason != Stopped::Interrupted);
+        let (signal, grace) = gentle.unwrap_or((Signal::SIGKILL, Duration::ZERO));
+        self.group.signal(signal);
+        self.stopping = Some(Stopping { reason, kill_at: now + grace, killed: gentle.is_none() });
+    }
+
+    /// Sleeps until the child ends, prints, or `sleep` has passed; reads what it printed. True when it has ended.
+    fn wait(&mut self, sleep: Duration) -> Result<bool, Errno> {
+        let mut sources = vec![PollFd::new(self.pidfd.as_fd(), PollFlags::POLLIN)];
+        let open = [&self.stdout, &self.stderr].into_iter().filter_map(Capture::descriptor);
+        sources.extend(open.map(|descriptor| PollFd::new(descriptor, PollFlags::POLLIN)));
+        // Rounded up: poll counts milliseconds, and a sleep of none would spin.
+        let timeout = PollTimeout::try_from(sleep.as_micros().div_ceil(1000)).unwrap_or(PollTimeout::MAX);
+        match poll(&mut sources, timeout) {
+            Ok(_) | Err(Errno::EINTR) => {}
+            Err(errno) => return Err(errno),
+        }
+        let ready: Vec<RawFd> = sources
+            .iter()
+            .filter(|source| source.any().unwrap_or(false))
+            .map(|source| source.as_fd().as_raw_fd())
+            .collect();
+        let ended = ready.contains(&self.pidfd.as_raw_fd());
+        for capture in [&mut self.stdout, &mut self.stderr] {
+            if capture.descriptor().is_some_and(|descriptor| ready.contains(&descriptor.as_raw_fd())) {
+                capture.read_some();
+            }
+        }
+        Ok(ended)
+    }
+}

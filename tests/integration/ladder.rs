@@ -1,0 +1,158 @@
+//! Fork servers on real solvers, and the default search by the ladder of limits.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+use std::process::{Command, Output};
+
+use mulstringfuzz::solver::answer::Answer;
+use mulstringfuzz::solver::installed::RunOptions;
+use mulstringfuzz::solver::process::{Interrupt, Limits};
+
+use crate::support::installed::{random_scripts, solver, text};
+use crate::support::shell_solver::solver_that;
+
+/// Answers nothing to a script with `str.at`, and a model that does not hold to one with `str.replace`.
+const TARGET: &str = r#"grep -q 'str.at' "$1" && while :; do :; done
+if grep -q '"wrong"' "$1"; then echo 'sat'; echo '((define-fun var0 () String "right"))'; exit; fi
+echo unknown"#;
+
+type Row = BTreeMap<String, String>;
+
+fn program(folder: &Path, words: &str) -> Output {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
+    command.current_dir(folder).args(words.split_whitespace()).output().expect("the program starts")
+}
+
+/// What a command that succeeds says on standard error.
+fn told(folder: &Path, words: &str) -> String {
+    let output = program(folder, words);
+    let told = String::from_utf8_lossy(&output.stderr).into_owned();
+    assert_eq!(output.status.code(), Some(0), "{words}: {told}");
+    told
+}
+
+fn rows(run: &Path) -> Vec<Row> {
+    let table = csv::Reader::from_path(run.join("evaluations.csv")).expect("a table");
+    table.into_deserialize().collect::<Result<_, _>>().expect("rows")
+}
+
+/// A folder with the solvers `mine`, `mute` and `other`, and seeds with these assertions.
+fn with_shell_solvers(assertions: &[&str]) -> tempfile::TempDir {
+    let folder = tempfile::tempdir().expect("a folder");
+    let solvers = [("mine", TARGET), ("mute", "echo unknown"), ("other", "echo unsat")];
+    let profiles = solvers.map(|(name, does)| solver_that(folder.path(), name, does)).concat();
+    fs::write(folder.path().join("own.toml"), profiles).expect("a file");
+    fs::create_dir(folder.path().join("seeds")).expect("a folder");
+    for (number, assertion) in assertions.iter().enumerate() {
+        let script = format!("(declare-fun var0 () String)\n(assert {assertion})\n(check-sat)\n");
+        fs::write(folder.path().join(format!("seeds/{number}.smt2")), script).expect("a seed");
+    }
+    folder
+}
+
+#[test]
+fn a_forked_solver_prints_what_a_new_process_prints() {
+    let interrupt = Interrupt::new();
+    for name in ["z3str3", "z3@5.4.1", "cvc5@1.4.2", "bitwuzla", "boolector"] {
+        let plain = solver(name);
+        let served = plain.for_screening(&interrupt);
+        assert!(served.is_served() && !plain.is_served(), "{name}");
+        let test = plain.profile.self_test;
+        let mut texts = vec![test.unsatisfiable(), test.satisfiable() + "(assert y)\n", test.satisfiable()];
+        if !name.starts_with('b') {
+            texts.extend(random_scripts(&plain, &solver("cvc4")).take(5).map(|script| text(&script, &plain)));
+            // What a header prints belongs to each run.
+            texts.extend(std::iter::repeat_n(format!("(set-option :no-such 1)\n{}", test.satisfiable()), 4));
+        }
+        for text in texts.iter().chain(&texts[..3]) {
+            let [new, forked] = [&plain, &served].map(|solver| {
+                solver.solve_with(text, &Limits::cpu(0.3), &interrupt, RunOptions::default()).expect("a run")
+            });
+            if ![&new.0, &forked.0].contains(&&Answer::Timeout) {
+                assert_eq!((new.0, new.1.stdout_text()), (forked.0, forked.1.stdout_text()), "{name}: {text}");
+            }
+        }
+    }
+    assert!(!solver("cvc4").for_screening(&interrupt).is_served(), "it is linked statically");
+}
+
+#[test]
+fn the_default_search_screens_records_work_and_is_replayed_and_resumed() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let (folder, alone) = (folder.path(), "--no-triage --no-hunt --no-confirm");
+    let _installed = [solver("z3@5.4.1"), solver("cvc4")];
+    let said = told(folder, &format!("fuzz --target z3@5.4.1 {alone} --no-learn --pop 8 --generations 2 -j 2 -o run"));
+    assert_eq!(said.matches("gets no fork server").count(), 1, "{said}");
+    assert!(said.contains("cvc4 gets no fork server, so each run is a new process: it is linked statically"), "{said}");
+    let before = rows(&folder.join("run"));
+    told(folder, &format!("fuzz --resume run {alone} --generations 4"));
+    let rows = rows(&folder.join("run"));
+    assert_eq!(rows[..before.len()], before);
+    assert_eq!(rows.iter().filter(|row| row["operator"] == "small").count(), 4 * 8);
+    let is_skipped = |row: &Row| row["reference_result"] == "skipped";
+    assert!(rows.iter().filter(|row| is_skipped(row)).count() > rows.len() / 4);
+    assert!(!rows.iter().any(|row| is_skipped(row) && (row["generation"] == "0" || row["target_result"] == "timeout")));
+    assert!(rows.iter().all(|row| !row["target_result"].ends_with("sat") || row["target_work"].parse::<u64>().is_ok()));
+    told(folder, "fuzz --replay run -o again -j 1");
+    let [first, again] =
+        ["run", "again"].map(|run| fs::read(folder.join(run).join("evaluations.csv")).expect("a table"));
+    assert_eq!(first, again);
+    assert_eq!(program(folder, "fuzz --resume run --no-ladder").status.code(), Some(2));
+    let said = told(folder, &format!("fuzz --resume run {alone} --generations 5 --executor process"));
+    assert!(!said.contains("fork server"), "{said}");
+}
+
+#[test]
+fn the_first_reference_that_answers_counts_and_a_wrong_model_is_noticed() {
+    let slow = [r#"(= (str.at var0 1) "a")"#, r#"(= (str.at var0 0) "no")"#];
+    let folder = with_shell_solvers(&[slow[0], slow[1], r#"(= var0 "wrong")"#]);
+    let (folder, run) = (folder.path(), folder.path().join("run"));
+    let common =
+        "--profiles own.toml --target mine --seeds seeds --pop 3 --generations 0 --no-learn --no-triage --no-hunt";
+    let references = "--reference small-models --reference mute --reference other";
+    told(folder, &format!("fuzz {common} {references} --no-confirm -o run"));
+    let answered_by = |number: &str| {
+        let text = fs::read_to_string(run.join("candidates").join(number).join("defect.json")).expect("a candidate");
+        let record: serde_json::Value = serde_json::from_str(&text).expect("JSON");
+        (record["id"].as_u64().expect("a number"), record["reference"].as_str().expect("a name").to_owned())
+    };
+    let expected = [(0, "small-models".to_owned()), (1, "other".to_owned())];
+    assert_eq!(BTreeMap::from(["001", "002"].map(answered_by)), BTreeMap::from(expected));
+    assert_eq!(rows(&run)[2]["target_result"], "invalid-model");
+    assert!(run.join("suspects/000002.smt2").is_file());
+
+    // Without an answer of a reference, the target stays at the first step.
+    told(folder, &format!("fuzz {common} --reference mute -o mute"));
+    assert_eq!(fs::read_dir(folder.join("mute/candidates")).expect("a folder").count(), 0);
+    for refused in ["--reference small-models", "--reference mute --reference other --no-ladder"] {
+        assert_eq!(program(folder, &format!("fuzz {common} {refused} -o refused")).status.code(), Some(2), "{refused}");
+    }
+}
+
+#[test]
+fn a_defect_that_only_the_model_search_answers_is_confirmed_with_its_model_and_command() {
+    let folder = with_shell_solvers(&[r#"(= (str.at var0 1) "a")"#]);
+    let solvers = "--profiles own.toml --target mine --reference mute --reference small-models";
+    let bounds =
+        "--seeds seeds --pop 1 --generations 0 --limit 130ms --confirm-limit 130ms --no-learn --no-triage --no-hunt";
+    told(folder.path(), &format!("fuzz {solvers} {bounds} -o run"));
+    let report = fs::read_to_string(folder.path().join("run/defects/001/report.md")).expect("a report");
+    assert!(report.contains("small-models says sat") && report.contains("every assertion is true"), "{report}");
+    assert!(report.contains("`mulstringfuzz eval --search instance.smt2`"), "{report}");
+    let printed = program(&folder.path().join("run/defects/001"), "eval --search instance.smt2").stdout;
+    assert!(printed.starts_with(b"sat\n((var0 \""), "{}", String::from_utf8_lossy(&printed));
+}
+
+#[test]
+fn generate_small_leaves_out_what_is_known() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let pattern = "(define-fun known ((s String) (t String)) Bool (str.prefixof s t))";
+    fs::write(folder.path().join("known.smt2"), pattern).expect("a file");
+    let scripts = |more: &str| {
+        String::from_utf8(program(folder.path(), &format!("generate small -n 300 {more}")).stdout).expect("text")
+    };
+    let (all, unknown) = (scripts(""), scripts("--known known.smt2"));
+    assert!(all.contains("str.prefixof") && !unknown.contains("str.prefixof"));
+    assert_eq!(unknown.matches("(check-sat)").count(), 300);
+}
