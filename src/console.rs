@@ -18,6 +18,7 @@ use crate::evaluate::individual::Evaluated;
 use crate::record::format::GenerationRow;
 pub use hunting::HuntStatus;
 use panel::plain_line;
+pub(crate) use say::is_quiet;
 pub use say::{explain_panics, set_quiet, tell};
 pub(crate) use say::{progress, say, tells_progress};
 use screen::{Screen, Shared};

@@ -239,7 +239,7 @@ impl FuzzArgs {
         let unless = if self.resume.is_some() { Settings::default() } else { settings.unless_told() };
         Ok(Asked {
             settings: settings.or(unless),
-            screening: ScreeningAsked { further_references, ladder: !added.no_ladder, small: true },
+            screening: ScreeningAsked { further_references, ladder: !added.no_ladder },
             profiles: self.profiles.as_deref(),
             jobs: self.jobs().get(),
             reserve: self.afterwards().reserve(!self.no_confirm),

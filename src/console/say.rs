@@ -44,6 +44,11 @@ pub fn set_quiet(quiet: bool) {
     QUIET.store(quiet, Ordering::Relaxed);
 }
 
+/// Whether progress is left out.
+pub(crate) fn is_quiet() -> bool {
+    QUIET.load(Ordering::Relaxed)
+}
+
 /// Whether progress is told.
 pub(crate) fn tells_progress() -> bool {
     !QUIET.load(Ordering::Relaxed)

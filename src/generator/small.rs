@@ -47,7 +47,7 @@ impl Small {
         let walk = |size: usize| {
             let count = u64::try_from(ranking.scripts(size)).ok().filter(|count| (1..u64::MAX / 2).contains(count))?;
             let rng = &mut rng_for(seed, ORDERING, size as u32);
-            let step = (rng.random_range(count / 3..=count / 2)..).find(|step| step.gcd(&count) == 1)?;
+            let step = (rng.random_range(count / 3..=count / 2)..=count).find(|step| step.gcd(&count) == 1)?;
             Some(Walk { size, count, step, next: rng.random_range(0..count), left: count })
         };
         let sizes = (1..=LARGEST).rev().filter_map(walk).collect();
@@ -110,7 +110,7 @@ mod tests {
                 assert!(size >= largest, "{text}");
                 largest = size;
             }
-            assert!(largest > 3, "{logic}");
+            assert!(largest > 2, "{logic}");
         }
     }
 

@@ -14,6 +14,9 @@ pub(super) use check::fastest;
 
 use super::process::{Command, Interrupt, Limits, Pause, ProcessError, Run, SCRIPT, Scratch, run_pausing};
 
+/// The log's target for the line that says why a solver gets no fork server. Users see it unless they ask for quiet.
+pub(crate) const NOTE: &str = "executor";
+
 /// Runs a solver's command on a script.
 pub(super) trait Executor: Debug + Send + Sync + RefUnwindSafe {
     /// Runs `command` in a scratch folder in which `script` is the file [`SCRIPT`]. Every limit holds, and no process of the

@@ -123,8 +123,8 @@ fn the_first_reference_that_answers_counts_and_a_wrong_model_is_noticed() {
     assert!(run.join("suspects/000002.smt2").is_file());
 
     // Without an answer of a reference, the target stays at the first step.
-    told(folder, &format!("fuzz {common} --reference mute -o mute"));
-    assert_eq!(fs::read_dir(folder.join("mute/candidates")).expect("a folder").count(), 0);
+    told(folder, &format!("fuzz {common} --reference mute -o alone"));
+    assert_eq!(fs::read_dir(folder.join("alone/candidates")).expect("a folder").count(), 0);
     for refused in ["--reference small-models", "--reference mute --reference other --no-ladder"] {
         assert_eq!(program(folder, &format!("fuzz {common} {refused} -o refused")).status.code(), Some(2), "{refused}");
     }

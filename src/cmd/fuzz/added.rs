@@ -24,7 +24,7 @@ impl Added {
         let no_ladder = Arg::new(NO_LADDER).long(NO_LADDER).action(ArgAction::SetTrue).help_heading(super::MEASURING);
         fuzz.mut_args(|arg| if arg.get_id() == "reference" { arg.action(ArgAction::Append) } else { arg }).arg(
             no_ladder.help(
-                "Run both solvers as new processes on every script, and the target to the whole --limit. Otherwise the \
+                "Run both solvers as new processes on every script, and the target to the whole --limit; no small scripts. Otherwise the \
              default search runs it briefly, and to an eighth of the limit only if a reference answers",
             ),
         )

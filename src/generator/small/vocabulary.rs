@@ -80,12 +80,12 @@ pub(super) fn kinds(fragment: &Fragment) -> Vec<Kind> {
 
 fn literals(sort: Sort, fragment: &Fragment) -> Vec<Literal> {
     let text = |text: &str| Value::String(text.chars().map(u32::from).collect());
-    let values = match sort {
+    let values: Vec<Value> = match sort {
         Sort::BOOL => return Vec::new(),
         Sort::STRING => ["", "a", "0"].map(text).into(),
         Sort::INT => [0, 1].map(|number| Value::Int(number.into())).into(),
         Sort::REAL => [0, 1].map(|number| Value::Real(num_bigint::BigInt::from(number).into())).into(),
-        _ => sort.width().map(|width| [0, 1].map(|bits| Value::bits(width, bits)).into()).unwrap_or_else(Vec::new),
+        _ => sort.width().map(|width| [0, 1].map(|bits| Value::bits(width, bits)).into()).unwrap_or_default(),
     };
     if !values.is_empty() {
         return values.into_iter().map(Literal::Value).collect();

@@ -125,13 +125,14 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     let bench = Bench::new(roles, &config, jobs)?;
     let ladder = has_ladder.then(|| bench.calibrated(interrupt)).transpose()?;
     let bench = bench.with_ladder(ladder, interrupt);
+    // As many small scripts as others take about a quarter of the solver time.
+    let small_slots = if has_ladder { config.population } else { 0 };
     let directory = RunDirectory::create(out)?;
-    notes.iter().for_each(|note| console.say(note));
+    for note in &notes {
+        console.say(note);
+    }
     Journal::open(&directory)?;
-    write_screening(
-        &directory,
-        &Screening { further_references, small_slots: screening.small_slots(&config), ladder },
-    )?;
+    write_screening(&directory, &Screening { further_references, small_slots, ladder })?;
     let ground = Ground { config: &config, lines: &lines, seeds: &seeds, jobs, reserve, interrupt, console };
     ground.setup(bench.source(&config), |setup| {
         let texts = seeds::texts(&seeds);

@@ -11,10 +11,8 @@ use crate::search::Variant;
 pub(crate) struct ScreeningAsked {
     /// References beside the first.
     pub(crate) further_references: Vec<String>,
-    /// Whether the default search uses the ladder of limits.
+    /// Whether the default search uses the ladder of limits and the smallest-first source.
     pub(crate) ladder: bool,
-    /// Whether the default search uses the smallest-first source.
-    pub(crate) small: bool,
 }
 
 impl ScreeningAsked {
@@ -34,11 +32,6 @@ impl ScreeningAsked {
             "only the ladder of limits asks several references: name one, or leave out --variant and --no-ladder"
         );
         Ok(has_ladder)
-    }
-
-    /// The further slots of each generation for the smallest-first source. Its scripts take about a third of the solver time.
-    pub(super) fn small_slots(&self, config: &Config) -> u32 {
-        if self.small && config.variant == Variant::Diverse { config.population } else { 0 }
     }
 
     /// Refuses what would change a run that is resumed.

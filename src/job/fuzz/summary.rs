@@ -174,6 +174,9 @@ impl Fuzzed {
 
 #[cfg(test)]
 mod tests {
+    use std::fs;
+    use std::path::Path;
+
     use super::*;
 
     fn summary() -> Summary {

@@ -89,14 +89,14 @@ pub struct Slow<'a> {
     /// Looks take the limit divided by this.
     share: AtomicU32,
     /// Looks since the last milestone at which the target used up its time.
-    slow_looks: AtomicU32,
+    unsettled_looks: AtomicU32,
 }
 
 impl<'a> Slow<'a> {
     /// The property for these solvers.
     pub fn new(target: &'a dyn Prover, reference: &'a dyn Prover, settings: SlowSettings, meter: &'a Meter) -> Self {
         let share = AtomicU32::new(settings.look_share);
-        Slow { target, reference, settings, meter, share, slow_looks: AtomicU32::new(0) }
+        Slow { target, reference, settings, meter, share, unsettled_looks: AtomicU32::new(0) }
     }
 
     /// The reference's run, with its check of its own model if `checked`.
@@ -219,8 +219,8 @@ impl Property for Slow<'_> {
             return Ok(if timed.answer.is_solved() { Judgement::TargetAnswers } else { Judgement::Fails });
         }
         match rigour {
-            Rigour::Look => self.slow_looks.fetch_add(1, Ordering::Relaxed),
-            Rigour::Whole | Rigour::Input => self.slow_looks.swap(0, Ordering::Relaxed),
+            Rigour::Look => self.unsettled_looks.fetch_add(1, Ordering::Relaxed),
+            Rigour::Whole | Rigour::Input => self.unsettled_looks.swap(0, Ordering::Relaxed),
         };
         if let (Rigour::Whole, Some(Robustness { seeds, at_least })) = (rigour, self.settings.robustness)
             && self.slow_seeds(script, seeds, Some(at_least), interrupt)? < at_least
@@ -235,7 +235,7 @@ impl Property for Slow<'_> {
     }
 
     fn is_milestone_due(&self) -> bool {
-        self.look() * self.slow_looks.load(Ordering::Relaxed) >= self.settings.limit * LIMITS_BETWEEN_MILESTONES
+        self.look() * self.unsettled_looks.load(Ordering::Relaxed) >= self.settings.limit * LIMITS_BETWEEN_MILESTONES
     }
 
     fn distrust(&self) {

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use super::forking::Forking;
 use super::preamble::WarmUp;
-use super::{Choice, Executor, NewProcess};
+use super::{Choice, Executor, NOTE, NewProcess};
 use crate::solver::answer::Answer;
 use crate::solver::installed::{RunOptions, Solver};
 use crate::solver::process::{Interrupt, Limits, Run};
@@ -30,7 +30,7 @@ pub(in crate::solver) fn fastest(solver: &Solver, interrupt: &Interrupt) -> Arc<
         Err(why) => {
             let name = &solver.spec.name;
             if !interrupt.is_set() && TOLD.lock().unwrap_or_else(PoisonError::into_inner).insert(name.clone()) {
-                tracing::warn!("{name} gets no fork server, so each run is a new process: {why}");
+                tracing::info!(target: NOTE, "{name} gets no fork server, so each run is a new process: {why}");
             }
             Arc::new(NewProcess)
         }

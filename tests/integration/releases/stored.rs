@@ -66,7 +66,7 @@ impl Left {
         assert!(measured(&after).starts_with(&measured(&rows)), "{run}: the evaluations stay:\n{rows}\n{after}");
         assert_eq!((&summary["evaluations"], after.lines().count() - 1), (&wanted.into(), wanted), "{run}");
         assert!(found(self) >= before && self.contents(&format!("{run}/defects")) == defects, "{run}");
-        assert_eq!(self.read(&format!("{run}/format")), "mulstringfuzz 3\n");
+        assert_eq!(self.read(&format!("{run}/format")), "mulstringfuzz 4\n");
         self.assert_replays(run, &format!("{}-resumed", run.replace('/', "-")));
     }
 
@@ -368,7 +368,7 @@ fn an_experiment_has_the_tables_that_it_had() {
 fn a_newer_format_is_refused_and_left_as_it_is() {
     let left = Left::by(super::RELEASES[1]);
     for folder in ["default", "hunt", "triage", "searches"] {
-        fs::write(left.path(folder).join("format"), "mulstringfuzz 4\n").expect("writable");
+        fs::write(left.path(folder).join("format"), "mulstringfuzz 5\n").expect("writable");
     }
     let before = left.contents("");
     for words in [
@@ -391,7 +391,7 @@ fn a_newer_format_is_refused_and_left_as_it_is() {
     ] {
         let refused = left.run(words);
         let said = String::from_utf8_lossy(&refused.stderr);
-        assert!(refused.status.code() == Some(2) && said.contains("it has format 4"), "{words}: {said}");
+        assert!(refused.status.code() == Some(2) && said.contains("it has format 5"), "{words}: {said}");
     }
     assert!(left.contents("") == before);
 }
