@@ -136,10 +136,10 @@ class Bench:
         server.wait()
         return count / seconds
 
-    def search(self) -> None:
+    def search(self, targets: list[str]) -> None:
         losses = []
         table("target, reference", "scripts", "without small ones", "slow at 1 s", "candidates", "our CPU", "floor")
-        for number, pair in enumerate(PAIRS):
+        for number, pair in enumerate(each for each in PAIRS if not targets or each[0] in targets):
             runs: list[list[Path]] = [[], []]
             slow: list[list[list[Path]]] = [[], []]
             for seed in SEEDS:
@@ -240,6 +240,7 @@ def main() -> None:
     parser.add_argument("release", type=Path)
     parser.add_argument("parts", nargs="*", default=["search", "jobs", "storm"], help="also: reduce, scale")
     parser.add_argument("--seconds", type=int, default=60, help="solver CPU time of each run")
+    parser.add_argument("--target", action="append", choices=[pair[0] for pair in PAIRS], help="for search")
     parser.add_argument("--seeds", type=Path, default=ROOT / "experiments/storm", help="for storm")
     parser.add_argument("--slow", type=Path, help="for reduce: a folder of scripts that are slow for z3str3")
     parser.add_argument("--evaluations", type=int, default=3_000_000, help="for scale")
@@ -249,7 +250,7 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as scratch:
         bench = Bench(args.ours, args.release, Path(scratch), args.seconds)
         parts = {
-            "search": bench.search,
+            "search": lambda: bench.search(args.target),
             "jobs": bench.jobs,
             "storm": lambda: bench.storm(args.seeds),
             "reduce": lambda: bench.reduce(args.slow),

@@ -40,6 +40,7 @@ pub use result::Report;
 pub use statistics::hypervolume_of;
 
 use crate::config::Config;
+use crate::evaluate::individual::Observation;
 use crate::evaluate::{Evaluate, EvaluateError};
 use crate::generator::{Generator, Grammar};
 use crate::record::format::LineTable;
@@ -182,6 +183,8 @@ pub struct Campaign<'a> {
     ahead: Ahead,
     /// The progress as it was last worked out in full.
     shown: Progress,
+    /// The evaluations with a run of the reference since its answers were last checked.
+    asked_of_reference: Vec<Observation>,
 }
 
 impl<'a> Campaign<'a> {
@@ -190,8 +193,8 @@ impl<'a> Campaign<'a> {
         let clock = Clock::after(recorder.spent());
         let afterwards = Duration::try_from_secs_f64(recorder.afterwards().1).unwrap_or_default();
         let state = State::knowing(&setup, recorder.screening());
-        let (ahead, shown) = Default::default();
-        Campaign { setup, recorder, clock, afterwards, state, replayed: None, ahead, shown }
+        let (ahead, shown, asked_of_reference) = Default::default();
+        Campaign { setup, recorder, clock, afterwards, state, replayed: None, ahead, shown, asked_of_reference }
     }
 
     /// An earlier run, from its checkpoint if there is one that fits the record, else from the beginning on recorded
@@ -232,8 +235,9 @@ impl<'a> Campaign<'a> {
                 self.search(None)
             }
             Source::Solvers { evaluate, .. } => {
+                let has_ladder = self.recorder.screening().ladder.is_some();
                 let search = |workers: &Workers| self.search(Some(workers));
-                Workers::beside((evaluate, pool.current_num_threads()), monitor, interrupt, search)
+                Workers::beside((evaluate, pool.current_num_threads(), has_ladder), monitor, interrupt, search)
             }
         };
         let reason = match searched {

@@ -11,7 +11,7 @@ use std::cell::OnceCell;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-pub(crate) use rungs::Rungs;
+pub(crate) use rungs::{Calibration, Rungs};
 
 use crate::evaluate::individual::{Individual, Observation, Screened, Timed};
 use crate::evaluate::runtime::is_valid;
@@ -69,7 +69,12 @@ impl Ladder<'_> {
             !is_known && referred.get_or_init(refer).as_ref().is_ok_and(|(_, timed, _)| timed.answer.is_solved())
         };
         let pause = Pause { after_seconds: first.as_secs_f64(), goes_on: &goes_on };
-        let run = target::run((self.target, &individual.script), (last, last_work), Some(pause), interrupt)?;
+        let within = |work| target::run((self.target, &individual.script), (last, work), Some(pause), interrupt);
+        let (mut run, mut of_earlier_run) = (within(last_work)?, 0.0);
+        // Some loops count work so fast that its limit says nothing about time.
+        if run.timed.answer == Answer::Timeout && run.work.is_some() && run.timed.cpu_seconds < pause.after_seconds {
+            (of_earlier_run, run) = (run.timed.cpu_seconds, within(None)?);
+        }
         // All of generation 0, so that a reference which refuses everything is noticed.
         let wants_reference = match run.timed.answer {
             Answer::Timeout | Answer::MemoryOut => !is_known,
@@ -86,7 +91,7 @@ impl Ladder<'_> {
         } else {
             Observed::default()
         };
-        let solver_seconds = run.timed.cpu_seconds + of_references + observed;
+        let solver_seconds = of_earlier_run + run.timed.cpu_seconds + of_references + observed;
         let wasted = if reference.answer.is_solved() { 0.0 } else { of_references };
         self.account.all.fetch_add((solver_seconds * 1e6) as u64, Ordering::Relaxed);
         self.account.wasted.fetch_add((wasted * 1e6) as u64, Ordering::Relaxed);

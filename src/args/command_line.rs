@@ -34,7 +34,9 @@ impl CommandLine {
             .value_name("HOW")
             .value_parser(clap::value_parser!(Choice))
             .help_heading("General")
-            .help("How solvers screen scripts. What is reported always comes from a new process [default: auto]");
+            .help(
+                "How solvers screen scripts. Confirmations and findings always come from a new process [default: auto]",
+            );
         Cli::command().mut_subcommands(|verb| {
             let verb = if verb.get_name() == "fuzz" { Added::augment(verb) } else { verb };
             if SCREENING.contains(&verb.get_name()) { verb.arg(executor.clone()) } else { verb }

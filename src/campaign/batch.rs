@@ -1,4 +1,4 @@
-//! Evaluate: from the record what is recorded, by the solvers what is not; everything is recorded as it ends.
+//! Evaluate: from the record what is recorded, by the solvers what is not; what the generation waits for is recorded as it ends.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -164,7 +164,7 @@ impl Campaign<'_> {
         if evaluated.valid && known.is_slow((self.setup.config.limit, self.state.slow_after)) {
             self.save_candidate(&Confirmable::of(evaluated, text), climbed.reference)?;
             self.state.totals.candidates += 1;
-            self.shown = self.progress();
+            self.shown.candidates += 1;
         }
         self.state.totals.count(evaluated);
         self.setup.monitor.evaluated(evaluated, &self.advanced(self.shown, spent));

@@ -8,6 +8,8 @@ use crate::solver::answer::Answer;
 
 /// Fewer evaluations than these say nothing: a small generation may well hold nothing that a solver takes.
 const LEAST: usize = 8;
+/// Runs of the reference that say something about it, where a generation has fewer.
+const GATHERED: usize = 32;
 /// More than this share is nearly all.
 const NEARLY_ALL: f64 = 0.9;
 
@@ -73,7 +75,7 @@ impl Campaign<'_> {
     /// [`EvaluateError::Unusable`] or [`EvaluateError::Refuses`], in the solver's own words, [`EvaluateError::Killed`], or
     /// [`EvaluateError::Fails`].
     pub(super) fn check_answers<'k>(
-        &self,
+        &mut self,
         evaluated: impl Iterator<Item = &'k Known>,
     ) -> Result<Option<StopReason>, CampaignError> {
         // A record holds what was; it accuses nobody again.
@@ -85,10 +87,18 @@ impl Campaign<'_> {
         let observations: Vec<_> = evaluated.map(|known| &known.evaluated.observation).collect();
         let (all, generation) = (observations.len(), self.state.next_generation());
         let targets = Trouble::of(observations.iter().map(|each| (*each, &each.target)));
-        let asked = observations.iter().map(|each| (*each, &each.reference)).filter(|(_, run)| !run.is_skipped());
-        // The ladder asks the reference about the hardest scripts only, so these alone say nothing about it.
-        let references = Trouble::of(asked.clone()).filter(|_| asked.count() == all);
-        for (role, trouble) in [("target", targets), ("reference", references)] {
+        // The ladder asks the reference about few scripts of a generation, so its runs are gathered over several.
+        let asked = observations.iter().filter(|each| !each.reference.is_skipped());
+        self.asked_of_reference.extend(asked.map(|each| Observation {
+            coverage: None,
+            trace: None,
+            ..(*each).clone()
+        }));
+        let is_enough =
+            self.recorder.screening().ladder.is_none() || self.asked_of_reference.len() >= all.min(GATHERED);
+        let asked = if is_enough { std::mem::take(&mut self.asked_of_reference) } else { Vec::new() };
+        let references = Trouble::of(asked.iter().map(|each| (each, &each.reference)));
+        for (role, trouble, all) in [("target", targets, all), ("reference", references, asked.len())] {
             let Some(Trouble { most, count, words }) = trouble else { continue };
             match most {
                 Broken::Failed => return Err(EvaluateError::Fails { failed: count, all, generation, words }.into()),

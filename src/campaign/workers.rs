@@ -16,6 +16,9 @@ use crate::solver::process::{Interrupt, runs_in_flight};
 /// How often a worker looks whether a core has become free.
 const LOOK_INTERVAL: Duration = Duration::from_millis(10);
 
+/// How long the campaign waits for results at most before it looks at its budget, and takes those that are there.
+const RESULT_INTERVAL: Duration = Duration::from_millis(50);
+
 /// A script to evaluate.
 #[derive(Clone, Debug)]
 pub(super) struct Order {
@@ -40,6 +43,8 @@ pub(super) type Outcome = Result<Result<Screened, EvaluateError>, String>;
 #[derive(Debug)]
 pub(super) struct Workers {
     jobs: usize,
+    /// Whether evaluations are so short that waking the campaign for each would count.
+    gathers_results: bool,
     /// Stops all evaluations for good.
     pub(super) halt: Interrupt,
     board: Mutex<Board>,
@@ -51,6 +56,8 @@ pub(super) struct Workers {
 struct Board {
     /// Of the current generation.
     urgent: VecDeque<Order>,
+    /// All that the current generation waits for.
+    wanted: FxHashSet<Key>,
     /// Of later generations.
     ahead: VecDeque<Order>,
     running: FxHashSet<Key>,
@@ -64,14 +71,14 @@ struct Board {
 impl Workers {
     /// Does `work` beside so many workers. When it returns, no evaluation runs any more.
     pub(super) fn beside<T>(
-        (evaluate, jobs): (&dyn Evaluate, usize),
+        (evaluate, jobs, gathers_results): (&dyn Evaluate, usize, bool),
         monitor: &dyn Monitor,
         interrupt: &Interrupt,
         work: impl FnOnce(&Workers) -> T,
     ) -> T {
         interrupt.until(None, |halt| {
             let (board, has_work, has_results) = Default::default();
-            let workers = Workers { jobs, halt: halt.clone(), board, has_work, has_results };
+            let workers = Workers { jobs, gathers_results, halt: halt.clone(), board, has_work, has_results };
             std::thread::scope(|scope| {
                 // Also when `work` panics: the scope waits for the workers.
                 let _closing = Closing(&workers);
@@ -95,6 +102,7 @@ impl Workers {
         let is_open = |order: &&Order| !board.running.contains(&order.key()) && !board.done.contains_key(&order.key());
         (board.urgent, board.ahead) =
             (urgent.iter().filter(is_open).cloned().collect(), ahead.filter(is_open).cloned().collect());
+        board.wanted = urgent.iter().map(Order::key).collect();
         board.is_campaign_busy = false;
         self.has_work.notify_all();
     }
@@ -118,7 +126,7 @@ impl Workers {
             if board.urgent.is_empty() && !wanted.iter().any(|order| board.running.contains(&order.key())) {
                 return None;
             }
-            board = self.has_results.wait_timeout(board, LOOK_INTERVAL).unwrap_or_else(PoisonError::into_inner).0;
+            board = self.has_results.wait_timeout(board, RESULT_INTERVAL).unwrap_or_else(PoisonError::into_inner).0;
         }
         let mut finished = Vec::new();
         wanted.retain(|order| {
@@ -137,11 +145,15 @@ impl Workers {
             if matches!(outcome, Ok(Err(_))) {
                 // What comes later in this generation is not begun. If the order is of a later one, its error waits there.
                 board.ahead.clear();
-                board.urgent.retain(|other| other.individual.generation != order.individual.generation);
+                if board.wanted.contains(&order.key()) {
+                    board.urgent.clear();
+                }
             }
             board.running.remove(&order.key());
             board.done.insert(order.key(), (order.individual.generation, outcome));
-            self.has_results.notify_one();
+            if !self.gathers_results || board.urgent.is_empty() {
+                self.has_results.notify_one();
+            }
         }
     }
 

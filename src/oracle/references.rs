@@ -81,7 +81,7 @@ impl References {
         })
     }
 
-    /// The first answer and whose it is, or else the first one's reply; and the CPU seconds of all that were asked. The model
+    /// The first answer and whose it is, or else a crash, or else the first one's reply; and the CPU seconds of all that were asked. The model
     /// search is asked first, because it costs a tenth of a solver's run.
     pub(crate) fn first_answer(
         &self,
@@ -97,9 +97,11 @@ impl References {
             if reply.timed.answer.is_solved() || matches!(reply.timed.answer, Answer::InvalidModel(_)) {
                 return Ok((index, reply, seconds));
             }
-            first = first.or((index == 0).then_some(reply));
+            if (index == 0 && first.is_none()) || matches!(reply.timed.answer, Answer::Crash(_)) {
+                first = Some((index, reply));
+            }
         }
-        first.map(|reply| (0, reply, seconds)).ok_or(OracleError::Interrupted)
+        first.map(|(index, reply)| (index, reply, seconds)).ok_or(OracleError::Interrupted)
     }
 
     /// The CPU seconds of the solver among them that takes longest for a question.
@@ -108,7 +110,8 @@ impl References {
         solvers.try_fold(0.0, |most: f64, each| Ok(most.max(each.prover().ask(question, interrupt)?.timed.cpu_seconds)))
     }
 
-    /// The reference for a confirmation at this search `limit`: the first, in the user's order, that answers the script quickly.
+    /// The reference for a confirmation at this search `limit`: the first solver that answers the script quickly, else the
+    /// model search.
     pub(crate) fn answering(
         &self,
         script: &Script,
@@ -116,7 +119,9 @@ impl References {
         interrupt: &Interrupt,
     ) -> Result<&Reference, OracleError> {
         let question = Question { script, seed: None, limit: limit / REFERENCE_SHARE, check_model: false };
-        for each in self.all.iter().filter(|_| self.all.len() > 1) {
+        let mut order: Vec<&Reference> = self.all.iter().filter(|_| self.all.len() > 1).collect();
+        order.sort_by_key(|each| matches!(each, Reference::ModelSearch));
+        for each in order {
             if each.prover().ask(&question, interrupt)?.timed.answer.is_solved() {
                 return Ok(each);
             }

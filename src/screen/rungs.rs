@@ -9,6 +9,7 @@ use crate::evaluate::EvaluateError;
 use crate::oracle::candidate::REFERENCE_SHARE;
 use crate::oracle::prover::Question;
 use crate::oracle::references::References;
+use crate::smtlib::parser::{ParseOptions, parse};
 use crate::smtlib::script::Script;
 use crate::solver::installed::Solver;
 use crate::solver::process::Interrupt;
@@ -24,8 +25,10 @@ const SHORTEST_FIRST: Duration = Duration::from_millis(15);
 const SHORT_REFERENCE_SHARE: u32 = 40;
 /// The longest run of the calibration.
 const LONGEST_CALIBRATION: Duration = Duration::from_millis(250);
-/// The references are timed on one of so many scripts of the calibration.
-const REFERENCE_ONE_IN: usize = 3;
+/// Runs of a trivial script of which the quickest is a solver's start. The first ones are new processes.
+const TRIVIAL_RUNS: usize = 6;
+/// A reference is dear if its start takes more than so many of the target's.
+const DEAR_REFERENCE: f64 = 1.25;
 /// A run that did less work than this says little about the solver's rate.
 const LEAST_WORK: u64 = 2000;
 
@@ -49,33 +52,44 @@ pub(crate) struct Rungs {
     pub(crate) last_work: Option<u64>,
 }
 
-impl Rungs {
-    /// The rungs of a run with this `limit`, from the solvers' runs on a few of the run's scripts.
-    pub(crate) fn calibrated(
+/// What a ladder's calibration came to.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Calibration {
+    pub(crate) rungs: Rungs,
+    /// Small scripts for each other one: 1 or 2. They seldom need a reference, so they are the cheaper the dearer that is.
+    pub(crate) small_per_script: u32,
+}
+
+impl Calibration {
+    /// That of a run with this `limit`, from the solvers' runs on a trivial script and the target's on a few of the run's.
+    pub(crate) fn of(
         (solver, references): (&Solver, &References),
         scripts: &[Script],
         limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<Self, EvaluateError> {
-        let (mut runs, mut of_references) = (Vec::new(), limit / REFERENCE_SHARE);
-        let mut patience = (limit / 4).min(LONGEST_CALIBRATION);
-        for (number, script) in scripts.iter().enumerate() {
+        let longest = (limit / 4).min(LONGEST_CALIBRATION);
+        let trivial = parse(solver.profile.self_test.script(), "", &ParseOptions::default()).unwrap_or_default();
+        let question = Question { script: &trivial, seed: None, limit: longest, check_model: false };
+        let (mut start, mut of_references) = (f64::INFINITY, f64::INFINITY);
+        for _ in 0..TRIVIAL_RUNS {
+            start = start.min(target::run((solver, &trivial), (longest, None), None, interrupt)?.timed.cpu_seconds);
+            of_references = of_references.min(references.slowest(&question, interrupt).map_err(failure)?);
+        }
+        // Only the median counts, so a run far above a trivial one need not end.
+        let patience = milliseconds(2.0 * FACTOR * start).max(SHORTEST_LAST / 2).min(longest);
+        let mut runs = vec![(start, None)];
+        for script in scripts {
             let run = target::run((solver, script), (patience, None), None, interrupt)?;
             // A script that is not run says nothing.
-            if run.timed.cpu_seconds > 0.0 {
-                // Only the median counts, so a run far above the quickest one need not end.
-                patience = patience.min(milliseconds(2.0 * FACTOR * run.timed.cpu_seconds).max(SHORTEST_LAST / 2));
-                runs.push((run.timed.cpu_seconds, run.work));
-            }
-            if number % REFERENCE_ONE_IN == 0 {
-                let question = Question { script, seed: None, limit: of_references, check_model: false };
-                let seconds = references.slowest(&question, interrupt).map_err(failure)?;
-                of_references = if seconds > 0.0 { of_references.min(milliseconds(seconds)) } else { of_references };
-            }
+            runs.extend((run.timed.cpu_seconds > 0.0).then_some((run.timed.cpu_seconds, run.work)));
         }
-        Ok(Self::fitted(runs, of_references, limit))
+        let small_per_script = if of_references > DEAR_REFERENCE * start { 2 } else { 1 };
+        Ok(Calibration { rungs: Rungs::fitted(runs, milliseconds(of_references), limit), small_per_script })
     }
+}
 
+impl Rungs {
     /// The rungs for these CPU seconds and counts of work of the target, and this quickest run of the references.
     fn fitted(mut runs: Vec<(f64, Option<u64>)>, of_references: Duration, limit: Duration) -> Self {
         runs.sort_by(|one, other| one.0.total_cmp(&other.0));

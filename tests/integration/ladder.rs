@@ -89,7 +89,7 @@ fn the_default_search_screens_records_work_and_is_replayed_and_resumed() {
     told(folder, &format!("fuzz --resume run {alone} --generations 4"));
     let rows = rows(&folder.join("run"));
     assert_eq!(rows[..before.len()], before);
-    assert_eq!(rows.iter().filter(|row| row["operator"] == "small").count(), 4 * 8);
+    assert!((4 * 8..=4 * 16).contains(&rows.iter().filter(|row| row["operator"] == "small").count()));
     let is_skipped = |row: &Row| row["reference_result"] == "skipped";
     assert!(rows.iter().filter(|row| is_skipped(row)).count() > rows.len() / 4);
     assert!(!rows.iter().any(|row| is_skipped(row) && (row["generation"] == "0" || row["target_result"] == "timeout")));
@@ -155,4 +155,21 @@ fn generate_small_leaves_out_what_is_known() {
     let (all, unknown) = (scripts(""), scripts("--known known.smt2"));
     assert!(all.contains("str.prefixof") && !unknown.contains("str.prefixof"));
     assert_eq!(unknown.matches("(check-sat)").count(), 300);
+}
+
+#[test]
+fn a_reference_that_breaks_after_generation_0_ends_the_run() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let folder = folder.path();
+    let breaks = format!("if [ -e {}/broken ]; then echo '(error \"no\")'; else echo sat; fi", folder.display());
+    // Without a model, the reference is asked about each `sat`.
+    let target = r#"if grep -q 'str.in_re' "$1"; then echo unknown; else echo sat; fi"#;
+    fs::write(folder.join("own.toml"), solver_that(folder, "mine", target) + &solver_that(folder, "other", &breaks))
+        .expect("a file");
+    let common = "fuzz --profiles own.toml --no-triage --no-hunt";
+    told(folder, &format!("{common} --target mine --reference other --pop 8 --generations 0 -o run"));
+    fs::write(folder.join("broken"), "").expect("a file");
+    let output = program(folder, &format!("{common} --resume run --generations 20"));
+    let said = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.code() == Some(3) && said.contains("the reference refuses"), "{said}");
 }

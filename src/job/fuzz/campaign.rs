@@ -123,10 +123,11 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     let (notes, lines, environment) = (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));
     let further_references = roles.further_names(&screening.further_references);
     let bench = Bench::new(roles, &config, jobs)?;
-    let ladder = has_ladder.then(|| bench.calibrated(interrupt)).transpose()?;
+    let calibration = has_ladder.then(|| bench.calibrated(interrupt)).transpose()?;
+    let ladder = calibration.map(|calibration| calibration.rungs);
     let bench = bench.with_ladder(ladder, interrupt);
-    // As many small scripts as others take about a quarter of the solver time.
-    let small_slots = if has_ladder { config.population } else { 0 };
+    let small_slots =
+        calibration.map_or(0, |calibration| config.population.saturating_mul(calibration.small_per_script));
     let directory = RunDirectory::create(out)?;
     for note in &notes {
         console.say(note);

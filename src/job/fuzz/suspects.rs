@@ -17,9 +17,10 @@ use crate::job::solvers::verifiers;
 use crate::number::counted;
 use crate::operator::storm::Bounds;
 use crate::oracle::model::remove_printing;
+use crate::oracle::model_search;
 use crate::oracle::prover::{InstalledProver, Prover};
 use crate::record::format::SuspectRow;
-use crate::record::{names, read_json, read_suspects, suspect_path};
+use crate::record::{names, read_json, read_screening, read_suspects, suspect_path};
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::parser::{ParseOptions, parse};
 use crate::smtlib::script::Script;
@@ -56,7 +57,7 @@ pub(super) fn judge_suspects(
         defect.shape = format!("{:032x}", shape(&script));
     }
     let suspects = scripts(root, suspects, resolved.target_dialect)?;
-    let provers = provers(&config.target, &config.reference, profiles)?;
+    let provers = provers(&config.target, &config.reference, &read_screening(root)?.further_references, profiles)?;
     let provers: Vec<&dyn Prover> = provers.iter().map(|prover| prover as &dyn Prover).collect();
     let Allowance { cpu, deadline, jobs } = allowance;
     let pool = rayon::ThreadPoolBuilder::new().num_threads(jobs.get()).build().context("cannot start threads")?;
@@ -124,12 +125,23 @@ fn scripts(root: &Path, rows: &[SuspectRow], dialect: Dialect) -> anyhow::Result
     rows.iter().map(read).collect()
 }
 
-/// Target and reference, and whoever is installed to verify what they say.
-fn provers(target: &str, reference: &str, profiles: Option<&Path>) -> anyhow::Result<Vec<InstalledProver>> {
+/// Target and references, and whoever is installed to verify what they say.
+fn provers(
+    target: &str,
+    reference: &str,
+    further: &[String],
+    profiles: Option<&Path>,
+) -> anyhow::Result<Vec<InstalledProver>> {
     let cache = Cache::locate()?;
     let known = known_profiles(profiles, &cache)?;
     let get = |name: &str| anyhow::Ok(find(&SolverSpec::parse(name)?, &known, &cache)?);
     let (target, reference) = (get(target)?, get(reference)?);
-    let others = verifiers(&known, &cache, [&target, &reference]);
+    let further = further.iter().filter(|name| *name != model_search::NAME).map(|name| get(name));
+    let mut others = further.collect::<anyhow::Result<Vec<_>>>()?;
+    for verifier in verifiers(&known, &cache, [&target, &reference]) {
+        if !others.iter().any(|other| other.is_same_as(&verifier)) {
+            others.push(verifier);
+        }
+    }
     Ok([target, reference].into_iter().chain(others).map(InstalledProver::new).collect())
 }

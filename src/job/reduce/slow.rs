@@ -68,10 +68,12 @@ impl Workshop<'_> {
             bail!("{}{}", property.lack(self.script, self.interrupt)?, self.fault());
         };
         let status = property.settings.status.as_ref().map(|status| format!(" ({})", status.name()));
-        let mut summary = self.summary(
-            format!("{} slow, {} quick{}", target.name(), reference.name(), status.unwrap_or_default()),
-            &reduction,
-        );
+        let kept = if property.has_held() {
+            format!("{} slow, {} quick{}", target.name(), reference.name(), status.unwrap_or_default())
+        } else {
+            "the whole input, because no script was verified before the stop".to_owned()
+        };
+        let mut summary = self.summary(kept, &reduction);
         if reduction.ended != Ended::Interrupted {
             summary.seeds = args.seeds;
             summary.slow_seeds_of_input = seeds_of_input;

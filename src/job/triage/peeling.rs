@@ -100,7 +100,7 @@ impl Bench<'_> {
         let dialect = self.target.dialect();
         for root in runs_of_these_solvers(self.args) {
             let defects = read_defects(&root)?;
-            for lesson in read_lessons(&root)? {
+            for lesson in read_lessons(&root)?.into_iter().filter(|lesson| lesson.core.is_some()) {
                 let of_it = defects.iter().find(|defect| defect.record.id == lesson.id);
                 let is_of_it = |raw: &Raw| of_it.is_some_and(|defect| raw.instance.path.starts_with(&defect.folder));
                 let (Some(index), Some(core)) = (raws.iter().position(is_of_it), &lesson.core) else { continue };

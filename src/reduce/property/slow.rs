@@ -6,7 +6,7 @@
 
 mod lack;
 
-use std::sync::atomic::{AtomicU32, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::time::Duration;
 
 use serde::Serialize;
@@ -31,7 +31,7 @@ const SHORTEST_LOOK: Duration = Duration::from_millis(250);
 /// that answers just after it.
 const MARGIN_FIFTHS: u32 = 6;
 
-/// Trusted looks may take so many limits between two milestones. A reduction that is stopped loses no more than that.
+/// After trusted looks have taken so many limits, the next round ends with a milestone, so that a stop loses little.
 const LIMITS_BETWEEN_MILESTONES: u32 = 10;
 
 /// On how many random seeds of the target the property must hold.
@@ -90,13 +90,15 @@ pub struct Slow<'a> {
     share: AtomicU32,
     /// Looks since the last milestone at which the target used up its time.
     unsettled_looks: AtomicU32,
+    /// Whether a new process was slow for the whole limit on any script.
+    has_held: AtomicBool,
 }
 
 impl<'a> Slow<'a> {
     /// The property for these solvers.
     pub fn new(target: &'a dyn Prover, reference: &'a dyn Prover, settings: SlowSettings, meter: &'a Meter) -> Self {
         let share = AtomicU32::new(settings.look_share);
-        Slow { target, reference, settings, meter, share, unsettled_looks: AtomicU32::new(0) }
+        Slow { target, reference, settings, meter, share, unsettled_looks: AtomicU32::new(0), has_held: false.into() }
     }
 
     /// The reference's run, with its check of its own model if `checked`.
@@ -195,6 +197,11 @@ impl<'a> Slow<'a> {
         Ok(true)
     }
 
+    /// Whether more than a look has shown the property of any script.
+    pub(crate) fn has_held(&self) -> bool {
+        self.has_held.load(Ordering::Relaxed)
+    }
+
     /// The limit of a look at the target, CPU time.
     pub fn look(&self) -> Duration {
         let part = self.settings.limit / self.share.load(Ordering::Relaxed).max(1);
@@ -227,6 +234,7 @@ impl Property for Slow<'_> {
         {
             return Ok(Judgement::Fails);
         }
+        self.has_held.fetch_or(rigour != Rigour::Look, Ordering::Relaxed);
         Ok(Judgement::Holds)
     }
 

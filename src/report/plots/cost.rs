@@ -18,9 +18,9 @@ fn parts(arm: &Arm) -> [f64; 3] {
     let of_run = |run: &crate::report::study::Run| {
         let (sums, has_ladder) = (run.sums, run.screening.ladder.is_some());
         let rest = (sums.solver_seconds - sums.target_seconds - sums.reference_seconds).max(0.0);
-        // A row has the last run of each solver. Without an instrumented target, the rest is the ladder's earlier steps.
-        let earlier = if has_ladder && run.total_lines().is_none() { rest } else { 0.0 };
-        [sums.target_seconds + earlier, sums.reference_seconds, rest - earlier]
+        // A row has the run of one reference. Without an instrumented target, the rest is that of the others.
+        let others = if has_ladder && run.total_lines().is_none() { rest } else { 0.0 };
+        [sums.target_seconds, sums.reference_seconds + others, rest - others]
     };
     arm.runs.iter().map(of_run).fold([0.0; 3], |all, one| std::array::from_fn(|part| all[part] + one[part]))
 }

@@ -49,7 +49,7 @@ fn lack(pools: &[Pool]) -> Option<String> {
 pub(super) fn given_up(study: &Study) -> &'static str {
     if study.runs().any(|run| run.screening.ladder.is_some()) {
         " The search only screened: its times may lack a solver's start, most scripts were not given to the reference, and the \
-         target had the whole limit only where a reference answered. Runs that were left out or stopped count as unsolved."
+         target went on to the last limit only where a reference answered. Runs that were left out or stopped count as unsolved."
     } else if study.runs().any(|run| run.config.variant.is_frugal()) {
         " The search stopped the reference after an eighth of the limit, and then the target too: such runs count as unsolved, \
          although more time might have been enough."

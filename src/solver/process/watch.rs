@@ -152,7 +152,11 @@ impl Watch<'_> {
     fn until_exit(&mut self, first_look: Duration) -> Result<(), Errno> {
         let mut next_look =
             self.started + first_look.min(Duration::try_from_secs_f64(self.next_limit()).unwrap_or(first_look));
-        while !self.wait(next_look.saturating_duration_since(Instant::now()))? {
+        // A short run's output fits into the pipes, so only its end wakes us. Each waking costs a twentieth of such a run.
+        if self.wait(next_look.saturating_duration_since(Instant::now()), false)? {
+            return Ok(());
+        }
+        while !self.wait(next_look.saturating_duration_since(Instant::now()), true)? {
             // Output wakes us too, and says nothing about the clocks.
             if Instant::now() >= next_look || self.prints_too_much() || self.interrupt.is_set() {
                 next_look = Instant::now() + self.enforce();
@@ -242,10 +246,10 @@ impl Watch<'_> {
         self.stopping = Some(Stopping { reason, kill_at: now + grace, killed: gentle.is_none() });
     }
 
-    /// Sleeps until the child ends, prints, or `sleep` has passed; reads what it printed. True when it has ended.
-    fn wait(&mut self, sleep: Duration) -> Result<bool, Errno> {
+    /// Sleeps until the child ends, `sleep` has passed, or, if it `reads`, the child prints. True when it has ended.
+    fn wait(&mut self, sleep: Duration, reads: bool) -> Result<bool, Errno> {
         let mut sources = vec![PollFd::new(self.pidfd.as_fd(), PollFlags::POLLIN)];
-        let open = [&self.stdout, &self.stderr].into_iter().filter_map(Capture::descriptor);
+        let open = [&self.stdout, &self.stderr].into_iter().filter(|_| reads).filter_map(Capture::descriptor);
         sources.extend(open.map(|descriptor| PollFd::new(descriptor, PollFlags::POLLIN)));
         // Rounded up: poll counts milliseconds, and a sleep of none would spin.
         let timeout = PollTimeout::try_from(sleep.as_micros().div_ceil(1000)).unwrap_or(PollTimeout::MAX);
