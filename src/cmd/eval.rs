@@ -22,7 +22,8 @@ pub struct Args {
     /// What a solver printed for (get-model) or (get-value …); - is standard input
     #[arg(long, value_name = "FILE", required_unless_present = "search")]
     model: Option<PathBuf>,
-    /// Search for a model among small values, and print sat with it, or unknown
+    /// Search for a model among small values, and print sat with it, or unknown; always unknown with functions,
+    /// floating-point numbers, datatypes or several questions
     #[arg(long, conflicts_with_all = ["model", "json", "dialect"])]
     search: bool,
     /// How the model's string literals are read: smtlib-2.5 or smtlib-2.6 [default: found out from both texts]

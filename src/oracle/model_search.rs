@@ -56,6 +56,10 @@ fn model_of(script: &Script, is_over: &dyn Fn() -> bool) -> Option<Interpretatio
     if asking_for_model(script).is_none() || script.commands.iter().any(assumes) {
         return None;
     }
+    // A reader could not check a list of values.
+    if script.declarations().any(|declared| !declared.parameters.is_empty()) {
+        return None;
+    }
     // Draws depend on the order of the literals.
     let script = script.compacted();
     let (assignments, mut rng) = (Assignments::of(&script), rng_for(0, 0, 0));
@@ -124,6 +128,7 @@ mod tests {
             "(assert (< n n))(check-sat)",
             "(assert (= 0 (div n 0)))(assert (= 1 (div n 0)))(check-sat)",
             "(check-sat)(check-sat)",
+            "(declare-fun f (Int) Int)(assert (= (f n) n))(check-sat)",
             "(declare-const p Bool)(assert p)(check-sat-assuming ((not p)))",
         ] {
             assert_eq!(searched(commands).2, "unknown\n", "{commands}");

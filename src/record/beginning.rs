@@ -1,7 +1,7 @@
 //! What a run begins with, and what is read of it later: configuration, environment, lines and seeds.
 
 use std::fs;
-use std::io::Read;
+use std::io::{BufRead, BufReader, Read};
 use std::path::Path;
 
 use super::directory::{RunDirectory, names};
@@ -10,6 +10,8 @@ use super::file::write_atomically;
 use super::format::{Environment, LineTable};
 use crate::config::{Config, Screening};
 
+/// The last column of `evaluations.csv` in a run with a ladder.
+pub(super) const WORK_COLUMN: &str = "target_work";
 /// The line table within `observations/`.
 const LINES: &str = "lines";
 /// The seeds within `observations/`.
@@ -73,12 +75,19 @@ pub(crate) fn write_screening(directory: &RunDirectory, screening: &Screening) -
 /// [`RecordError`].
 pub(crate) fn read_screening(root: &Path) -> Result<Screening, RecordError> {
     let path = root.join(names::SCREENING);
-    match fs::read_to_string(&path) {
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(Screening::default()),
+    let screening: Screening = match fs::read_to_string(&path) {
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Screening::default(),
         text => {
-            toml::from_str(&text.map_err(RecordError::read(&path))?).map_err(|why| RecordError::damaged(&path, why))
+            toml::from_str(&text.map_err(RecordError::read(&path))?).map_err(|why| RecordError::damaged(&path, why))?
         }
+    };
+    let table = fs::File::open(root.join(names::EVALUATIONS)).map(BufReader::new);
+    let header = table.ok().and_then(|table| table.lines().next()?.ok()).unwrap_or_default();
+    if screening.ladder.is_none() && header.ends_with(WORK_COLUMN) {
+        let why = "the run has a ladder of limits, but the file is missing or lacks it; copy it from a run with the same solvers";
+        return Err(RecordError::damaged(&path, why));
     }
+    Ok(screening)
 }
 
 /// The line table of a run directory.

@@ -110,7 +110,7 @@ impl Recorder {
     pub(crate) fn open(directory: RunDirectory) -> Result<Self, RecordError> {
         let observations = directory.path(names::OBSERVATIONS);
         let screening = beginning::read_screening(directory.root())?;
-        let further = if screening.ladder.is_some() { &evaluations::OF_THE_LADDER[..] } else { &[] };
+        let further = if screening.ladder.is_some() { &[beginning::WORK_COLUMN][..] } else { &[] };
         let evaluations = Table::with_columns(&directory.path(names::EVALUATIONS), further)?;
         Ok(Recorder {
             screening,

@@ -101,6 +101,12 @@ fn the_default_search_screens_records_work_and_is_replayed_and_resumed() {
     assert_eq!(program(folder, "fuzz --resume run --no-ladder").status.code(), Some(2));
     let said = told(folder, &format!("fuzz --resume run {alone} --generations 5 --executor process"));
     assert!(!said.contains("fork server"), "{said}");
+    fs::remove_file(folder.join("run/screening.toml")).expect("it is there");
+    assert_eq!(
+        program(folder, "fuzz --resume run --generations 6").status.code(),
+        Some(2),
+        "it would be another search"
+    );
 }
 
 #[test]

@@ -113,6 +113,8 @@ pub(super) fn rules(fragment: &Fragment, kinds: &[Kind]) -> Vec<Rule> {
             // A sort without variables holds constants, which are made of nothing else.
             let is_closed = result == BOOL || kind.has_variables || parameters.iter().all(|&each| each == result);
             let is_wanted = fragment.operators.contains(instance.op)
+                // Solvers of linear logics refuse a division by a variable or by 0.
+                && !(fragment.linear && instance.op.name() == "/")
                 && !MIRRORED.contains(&instance.op.name())
                 && parameters.iter().any(|&each| each != BOOL)
                 && (kind.has_variables || result == BOOL || instance.op.signature().variables.is_empty());

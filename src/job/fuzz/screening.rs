@@ -29,7 +29,7 @@ impl ScreeningAsked {
         );
         ensure!(
             has_ladder || self.further_references.is_empty(),
-            "only the ladder of limits asks several references: name one, or leave out --variant and --no-ladder"
+            "only the ladder of limits asks several references: name one, or use the variant diverse without --no-ladder"
         );
         Ok(has_ladder)
     }

@@ -5,9 +5,6 @@ use crate::evaluate::individual::Evaluated;
 use crate::record::format::{EvaluationRow, Spent};
 use crate::record::{Climbed, RecordError, each_row, names};
 
-/// The columns that a run with a ladder has behind the others.
-pub(super) const OF_THE_LADDER: [&str; 1] = ["target_work"];
-
 impl Recorder {
     /// The rows of `evaluations.csv` from here on belong to a new generation.
     pub fn begin_generation(&mut self) {
