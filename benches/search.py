@@ -11,6 +11,7 @@ import subprocess
 import tempfile
 import time
 import tomllib
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
@@ -200,7 +201,7 @@ class Bench:
                 for each, out, count in zip(begun, outs, counts, strict=True):
                     each.result()
                     count.append(read_json(out / "hunt.json")["instances"])
-            row(", ".join(solvers), compared(*map(median, counts)))
+            row(", ".join(solvers), compared(*(median(each) for each in counts)))
 
     def reduce(self, folder: Path) -> None:
         table("script", "CPU seconds, release", "ours", "bytes, release", "ours")
@@ -249,7 +250,7 @@ def main() -> None:
         parser.error("reduce needs --slow FOLDER")
     with tempfile.TemporaryDirectory() as scratch:
         bench = Bench(args.ours, args.release, Path(scratch), args.seconds)
-        parts = {
+        parts: dict[str, Callable[[], None]] = {
             "search": lambda: bench.search(args.target),
             "jobs": bench.jobs,
             "storm": lambda: bench.storm(args.seeds),
