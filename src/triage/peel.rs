@@ -5,7 +5,7 @@
 //! slow, what is left of the script stays in the queue. A script with two defects becomes two of them, and no core holds what
 //! is known already. Nor what is learned afterwards: a defect whose core is explained by a later pattern is that defect.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 
 use super::cluster::shape;
 use crate::known::{Numbers, Pattern, neutralised};
@@ -142,22 +142,32 @@ pub fn peel<A: Ask>(
             add(found, &mut patterns, &mut harvest.defects, &mut queue, ask, on_defect)?;
         }
     }
-    loop {
-        queue.make_contiguous().sort_by_key(|each| (ask.size(&each.script), each.index));
-        let Some(candidate) = queue.pop_front() else { break };
+    while !queue.is_empty() {
+        // Only a new core changes the queue, so it is sorted once for each: a night leaves tens of thousands of scripts.
+        queue.make_contiguous().sort_by_cached_key(|each| (ask.size(&each.script), each.index));
         let cores = harvest.defects.iter().map(|defect| ask.script(&defect.core));
-        let others: Vec<&Script> = queue.iter().map(|each| &each.script).chain(cores).collect();
-        match ask.core(&candidate, &patterns, &others)? {
-            Reduced::Core(core, pattern) => {
-                let found = Found { index: candidate.index, core, pattern: pattern.map(|pattern| *pattern) };
-                add(found, &mut patterns, &mut harvest.defects, &mut queue, ask, on_defect)?;
+        let scripts: Vec<&Script> = queue.iter().map(|each| &each.script).chain(cores).collect();
+        let mut tried = Vec::new();
+        for (place, candidate) in queue.iter().enumerate() {
+            tried.push(ask.core(candidate, &patterns, &scripts[place + 1..])?);
+            if matches!(tried[place], Reduced::Core(..)) {
+                break;
             }
-            Reduced::Untried(reason) => harvest.others.push((candidate.index, reason)),
-            Reduced::Not(reason) => match candidate.without.last() {
-                // It is slow for what was taken out.
-                Some(&defect) => harvest.defects[defect].members.push(candidate.index),
-                None => harvest.others.push((candidate.index, reason)),
-            },
+        }
+        let taken: Vec<Candidate> = queue.drain(..tried.len()).collect();
+        for (candidate, reduced) in taken.into_iter().zip(tried) {
+            match reduced {
+                Reduced::Core(core, pattern) => {
+                    let found = Found { index: candidate.index, core, pattern: pattern.map(|pattern| *pattern) };
+                    add(found, &mut patterns, &mut harvest.defects, &mut queue, ask, on_defect)?;
+                }
+                Reduced::Untried(reason) => harvest.others.push((candidate.index, reason)),
+                Reduced::Not(reason) => match candidate.without.last() {
+                    // It is slow for what was taken out.
+                    Some(&defect) => harvest.defects[defect].members.push(candidate.index),
+                    None => harvest.others.push((candidate.index, reason)),
+                },
+            }
         }
     }
     Ok(harvest)
@@ -254,7 +264,8 @@ fn take_out<A: Ask>(
             Left::Unknown => {}
         }
     }
-    queue.retain(|candidate| !explained.contains(&candidate.index));
+    let gone: BTreeSet<&usize> = explained.iter().collect();
+    queue.retain(|candidate| !gone.contains(&candidate.index));
     Ok(explained)
 }
 

@@ -5,6 +5,8 @@ use crate::known::read;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::parser::{ParseOptions, parse};
 
+thread_local!(static MEASURED: std::cell::Cell<usize> = const { std::cell::Cell::new(0) });
+
 /// A target that is slow where one of these patterns occurs; the earlier ones are the simpler ones.
 struct Target(Vec<Pattern>);
 
@@ -62,6 +64,7 @@ impl Ask for Target {
     }
 
     fn size(&self, script: &Script) -> u64 {
+        MEASURED.set(MEASURED.get() + 1);
         script.tokens()
     }
 }
@@ -151,4 +154,11 @@ fn a_pattern_that_occurs_only_once_a_later_one_is_taken_out_is_taken_out_too() {
     let harvest = peel(scripts, &known, Vec::new(), &Target::new(), &mut |_| {}).expect("no solver");
     let cores: Vec<&Script> = harvest.defects.iter().map(|defect| &defect.core).collect();
     assert_eq!(cores, [&script(SLOW[1].1)]);
+}
+
+#[test]
+fn scripts_that_give_no_core_are_measured_once() {
+    let all = candidates(&["(assert (str.< a (str.at a b)))"; 200]);
+    let harvest = peel(all, &[], Vec::new(), &Target::new(), &mut |_| {}).expect("a harvest");
+    assert_eq!((harvest.others.len(), MEASURED.get()), (200, 200));
 }
