@@ -186,11 +186,11 @@ class Bench:
             row(", ".join(pair), f"{one:.0f}", f"{two:.0f}", f"{median(b / a for a, b in zip(*rates, strict=True)):.2f}")
 
     def storm(self, seeds: Path) -> None:
-        table("STORM hunt", "instances")
-        for number, solvers in enumerate([["z3@5.5.0"], ["z3@5.5.0", "cvc5@1.4.2"]]):
-            counts: list[list[int]] = [[], []]
+        table("STORM hunt", "instances", "answered", "wrong")
+        for number, solvers in enumerate([["z3@5.5.0"], ["cvc5@1.4.2"], ["z3@5.5.0", "cvc5@1.4.2"], ["z3str3"]]):
+            counts: list[list[tuple[int, int, int]]] = [[], []]
             for seed in SEEDS:
-                options = [word for solver in solvers for word in ("--solver", solver)]
+                options = [word for solver in solvers for word in ("--solver", solver)] + ["--minimise", "none"]
                 options += ["--seed", str(seed), "--jobs", "1", "--budget", f"{self.seconds // 3}s", "-n", "1000000"]
                 outs = [self.scratch / f"storm-{number}-{seed}-{which}" for which in (0, 1)]
                 with ThreadPoolExecutor(2) as both:
@@ -200,8 +200,10 @@ class Bench:
                     ]
                 for each, out, count in zip(begun, outs, counts, strict=True):
                     each.result()
-                    count.append(read_json(out / "hunt.json")["instances"])
-            row(", ".join(solvers), compared(*(median(each) for each in counts)))
+                    hunt = read_json(out / "hunt.json")
+                    count.append((hunt["instances"], hunt["judged"], sum(hunt["findings"].values())))
+            cells = (compared(*(median(one[column] for one in each) for each in counts)) for column in range(3))
+            row(", ".join(solvers), *cells)
 
     def reduce(self, folder: Path) -> None:
         table("script", "CPU seconds, release", "ours", "bytes, release", "ours")

@@ -71,8 +71,10 @@ impl Ladder<'_> {
         let pause = Pause { after_seconds: first.as_secs_f64(), goes_on: &goes_on };
         let within = |work| target::run((self.target, &individual.script), (last, work), Some(pause), interrupt);
         let (mut run, mut of_earlier_run) = (within(last_work)?, 0.0);
-        // Some loops count work so fast that its limit says nothing about time.
-        if run.timed.answer == Answer::Timeout && run.work.is_some() && run.timed.cpu_seconds < pause.after_seconds {
+        // Some loops count work so fast that its limit says nothing about time: the target may even be the quicker one.
+        let of_reference = referred.get().into_iter().flatten().map(|(_, timed, _)| timed.cpu_seconds);
+        let too_short = of_reference.fold(pause.after_seconds, f64::max);
+        if run.timed.answer == Answer::Timeout && run.work.is_some() && run.timed.cpu_seconds < too_short {
             (of_earlier_run, run) = (run.timed.cpu_seconds, within(None)?);
         }
         // All of generation 0, so that a reference which refuses everything is noticed.

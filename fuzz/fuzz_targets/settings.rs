@@ -1,10 +1,11 @@
-//! Files of profiles, of settings and of experiments: any text is read or refused, and what was read is written and read
-//! as the same.
+//! Files of profiles, of settings, of screening and of experiments: any text is read or refused, and what was read is
+//! written and read as the same.
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
 use mulstringfuzz::config::{Config, Settings};
 use mulstringfuzz::experiment::{Runs, Spec};
+use mulstringfuzz::report::study::Run;
 use mulstringfuzz::solver::profile::{Profile, Profiles, SolverSpec};
 use mulstringfuzz_fuzz::{file, folder};
 
@@ -26,6 +27,9 @@ fuzz_target!(|text: &str| {
         // Paths are relative to the file, and both files are in one folder.
         assert_eq!(again, config, "{}", folder().display());
     }
+    file("config.toml", b"");
+    file("screening.toml", text.as_bytes());
+    drop(Run::read(folder(), String::new()));
     if let Ok(spec) = Spec::read(&path) {
         for scale in spec.scale.keys() {
             let Ok(plan) = spec.plan(scale) else { continue };

@@ -12,7 +12,7 @@ use crate::oracle::OracleError;
 use crate::oracle::evidence::{Instance, as_found};
 use crate::oracle::performance::{Confirmed, RunRow, Verdict};
 use crate::record::format::{DefectRecord, DefectState};
-use crate::record::{Findings, Lesson, SearchRuns};
+use crate::record::{Findings, Lesson, NOT_SLOW, SearchRuns};
 use crate::smtlib::parser::{self, ParseOptions};
 use crate::smtlib::printer::first_assertion;
 use crate::smtlib::script::Script;
@@ -128,7 +128,7 @@ impl Campaign<'_> {
             let budget = self.setup.config.stop.budget;
             let over = ending == Some(StopReason::Budget) || self.clock.is_past(self.search_budget());
             let defects = self.recorder.defects();
-            let untried = defects.all().all(|defect| defect.reason.is_empty());
+            let untried = defects.all().all(|defect| defect.reason.is_empty() || defect.reason == NOT_SLOW);
             let owed = untried || (over && defects.count(DefectState::Confirmed) == 0);
             let in_time = !self.clock.is_past(budget.map(|budget| budget + self.overtime()));
             let may = if over { owed && in_time } else { owed || self.share_lasts() };

@@ -3,21 +3,23 @@
 //! What is known before a generation decides what is bred in it, so each lesson is recorded with that generation, and taken
 //! from the record when the run is resumed or replayed.
 
+mod waiting;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Campaign, CampaignError, Setup, Source};
-use crate::evaluate::complexity::complexity;
 use crate::known::{self, Numbers, Pattern, PatternError, Trial, neutralised};
 use crate::oracle::OracleError;
 use crate::random::{chance, rng_for};
 use crate::record::format::DefectState;
-use crate::record::{Lesson, read_lessons};
+use crate::record::{Findings, Lesson, NOT_SLOW, read_lessons};
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::parser::{self, ParseOptions};
 use crate::smtlib::printer::{self, PrintOptions};
 use crate::smtlib::script::Script;
 use crate::solver::process::Interrupt;
 use crate::triage::cluster::shape;
+use waiting::Waiting;
 
 /// How likely a known pattern is taken out of a newborn: some are left, for defects that need it beside something else.
 const TAKEN_OUT: f64 = 0.9;
@@ -86,7 +88,7 @@ pub(super) struct Knowledge {
     /// Candidates in which a known pattern occurs, by number.
     explained: BTreeSet<u32>,
     /// The scripts of candidates in which none occurs, as far as anybody looked, by number.
-    unexplained: BTreeMap<u32, Script>,
+    unexplained: BTreeMap<u32, Waiting>,
     /// All lessons of the run that is replayed; none before they were read.
     replayed: Option<Vec<Lesson>>,
 }
@@ -127,14 +129,6 @@ impl Knowledge {
     /// Whether a known pattern occurs in a script.
     pub(super) fn occurs_in(&self, script: &Script) -> bool {
         self.patterns.iter().any(|pattern| pattern.occurs(script))
-    }
-
-    /// How many reasons there are to expect a known defect in a script: patterns that it has up to literals, widths and
-    /// indices, and cores of which it has all operators. The latter count for defects without a pattern, too.
-    fn resemblances(&self, script: &Script) -> usize {
-        let operators = script.telling_operators();
-        let cores = self.distinct.iter().filter(|each| each.operators.is_subset(&operators));
-        cores.count() + self.patterns.iter().filter(|pattern| pattern.is_resembled_in(script)).count()
     }
 
     /// Whether a known pattern occurs in the candidate of this number, as far as anybody looked.
@@ -194,6 +188,8 @@ impl Campaign<'_> {
         (number, id, script): (u32, u32, Script),
     ) -> Result<bool, CampaignError> {
         let next = self.state.next_generation();
+        // After a power cut, a lesson stands only with the generations before it.
+        self.recorder.sync()?;
         self.setup.monitor.learning(number, None);
         let deadline = self.clock.deadline(self.search_budget());
         let (setup, known) = (self.setup, &self.state.knowledge.patterns);
@@ -227,6 +223,10 @@ impl Campaign<'_> {
             tried: trial.as_ref().map_or(0, |trial| trial.tried),
             solver_seconds,
         };
+        let is_untried = || self.recorder.defects().all().any(|each| each.number == number && each.reason.is_empty());
+        if core.is_none() && self.recorder.screening().ladder.is_some() && is_untried() {
+            self.recorder.conclude(number, DefectState::Refuted, NOT_SLOW.to_owned(), &[], Findings::default())?;
+        }
         let before = self.state.knowledge.distinct.len();
         self.take_in(&lesson)?;
         // One that joins an earlier defect is not new.
@@ -278,22 +278,22 @@ impl Campaign<'_> {
             if !is_open {
                 continue;
             }
-            let script = if let Some(script) = scripts.remove(&record.number) {
-                script
+            let mut waiting = if let Some(waiting) = scripts.remove(&record.number) {
+                waiting
             } else {
                 let text = self.recorder.defects().instance(record.number)?;
                 let Ok(script) = parser::parse(&text, "instance.smt2", &options) else { continue };
-                script
+                Waiting::new(script)
             };
-            if self.state.knowledge.occurs_in(&script) {
+            let Some(resemblances) = waiting.resemblances(&self.state.knowledge) else {
                 self.state.knowledge.explained.insert(record.number);
                 continue;
-            }
-            found.insert((self.state.knowledge.resemblances(&script), complexity(&script), record.id), record.number);
-            self.state.knowledge.unexplained.insert(record.number, script);
+            };
+            found.insert((resemblances, waiting.complexity, record.id), record.number);
+            self.state.knowledge.unexplained.insert(record.number, waiting);
         }
         let Some(((_, _, id), number)) = found.into_iter().next() else { return Ok(None) };
-        Ok(self.state.knowledge.unexplained.get(&number).map(|script| (number, id, script.clone())))
+        Ok(self.state.knowledge.unexplained.get(&number).map(|waiting| (number, id, waiting.script.clone())))
     }
 }
 
@@ -322,9 +322,15 @@ mod tests {
 
         let resemblances = |atom: &str| {
             let text = format!("(declare-fun a () String)(assert {atom})");
-            knowledge.resemblances(&parser::parse(&text, "test", &ParseOptions::default()).expect("a script"))
+            let mut waiting = Waiting::new(parser::parse(&text, "test", &ParseOptions::default()).expect("a script"));
+            assert_eq!(waiting.resemblances(&Knowledge::default()), Some(0));
+            let resemblances = waiting.resemblances(&knowledge);
+            assert_eq!(waiting.resemblances(&knowledge), resemblances, "no pattern counts twice");
+            resemblances
         };
-        assert_eq!(resemblances("(str.prefixof (str.from_int (str.len a)) a)"), 1, "a core without a pattern");
-        assert_eq!(resemblances("(str.suffixof (str.from_int (str.len a)) a)"), 0);
+        assert_eq!(resemblances("(str.prefixof (str.from_int (str.len a)) a)"), Some(1), "a core without a pattern");
+        assert_eq!(resemblances("(str.suffixof (str.from_int (str.len a)) a)"), Some(0));
+        assert_eq!(resemblances("(= (str.substr a 0 3) \"b\")"), Some(1), "a pattern with other literals");
+        assert_eq!(resemblances("(= (str.substr a 0 2) \"a\")"), None);
     }
 }

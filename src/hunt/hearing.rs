@@ -6,14 +6,17 @@
 
 use std::time::Duration;
 
-use super::Found;
 use super::source::Case;
+use super::{Found, Screening};
 use crate::oracle::OracleError;
 use crate::oracle::correctness::{Finding, Kind, Truth, judge};
 use crate::oracle::model::without_own_options;
-use crate::oracle::prover::{Prover, screening};
+use crate::oracle::prover::Prover;
 use crate::oracle::testimony::Testimony;
 use crate::solver::process::Interrupt;
+
+/// One of so many instances is screened by new processes: only they show a crash while a solver frees its memory.
+const PROCESS_ONE_IN: u32 = 32;
 
 /// What was heard of a case.
 #[derive(Debug, Default)]
@@ -38,23 +41,36 @@ pub(super) struct Hearing<'a> {
 }
 
 impl Hearing<'_> {
-    /// What all say of a case. Fork servers are asked first; if anybody seems wrong there, only new processes count.
+    /// What all say of a case. If anybody seems wrong in the screening, only new processes under the whole limit count.
     ///
     /// # Errors
     /// [`OracleError`] if a solver could not be run, or the user interrupted.
-    pub(super) fn hear(self, case: &Case) -> Result<Heard, OracleError> {
-        let fast: Vec<&dyn Prover> = self.provers.iter().map(|prover| screening(*prover, self.interrupt)).collect();
-        let screened = Hearing { provers: &fast, ..self }.hear_once(case)?;
-        let is_screened = self.provers.iter().any(|prover| prover.for_screening(self.interrupt).is_some());
-        if screened.found.is_empty() || !is_screened {
-            return Ok(screened);
+    pub(super) fn hear(self, case: &Case, screening: &Screening) -> Result<Heard, OracleError> {
+        let ladder = match screening {
+            Screening::Off => return self.judged(case, self.testimonies(case)?),
+            Screening::Servers => None,
+            Screening::Ladder(ladder) => Some(ladder),
+        };
+        let (mut testimonies, mut is_evidence) = (Vec::new(), true);
+        for &prover in self.provers {
+            let of = (prover.name(), case.seed.as_str());
+            let served = prover.for_screening(self.interrupt).filter(|_| !case.number.is_multiple_of(PROCESS_ONE_IN));
+            let limit = ladder.map_or(self.limit, |ladder| ladder.limit(of, self.limit));
+            let testimony = Testimony::of(served.unwrap_or(prover), &case.script, limit, self.interrupt)?;
+            if let Some(ladder) = ladder {
+                ladder.note(of, &testimony.timed, limit, self.limit);
+            }
+            is_evidence &= served.is_none() && (limit == self.limit || testimony.seconds() < limit.as_secs_f64());
+            testimonies.push(testimony);
         }
-        let heard = self.hear_once(case)?;
-        Ok(Heard { seconds: heard.seconds + screened.seconds, ..heard })
+        if is_evidence || findings(case, &testimonies).is_empty() {
+            return self.judged(case, testimonies);
+        }
+        let heard = self.judged(case, self.testimonies(case)?)?;
+        Ok(Heard { seconds: heard.seconds + testimonies.iter().map(Testimony::seconds).sum::<f64>(), ..heard })
     }
 
-    fn hear_once(self, case: &Case) -> Result<Heard, OracleError> {
-        let testimonies = self.testimonies(case)?;
+    fn judged(self, case: &Case, testimonies: Vec<Testimony>) -> Result<Heard, OracleError> {
         let seconds: f64 = testimonies.iter().map(Testimony::seconds).sum();
         let mut heard = Heard { testimonies, seconds, ..Heard::default() };
         let (crashes, others): (Vec<Finding>, Vec<Finding>) =

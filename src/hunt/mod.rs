@@ -14,6 +14,7 @@ pub mod parameters;
 pub mod plainest;
 mod refusals;
 pub mod report;
+mod screening;
 pub mod seeds;
 pub mod size;
 pub mod source;
@@ -37,6 +38,7 @@ use crate::solver::process::Interrupt;
 use configurations::Configurations;
 use lists::Lists;
 pub use refusals::Refusals;
+pub(crate) use screening::{Ladder, Screening};
 use source::{Case, Source};
 use step::Step;
 pub use tally::{InternalError, Tally};
@@ -206,13 +208,25 @@ pub fn hunt<E: From<OracleError>>(
     state: &mut State,
     interrupt: &Interrupt,
 ) -> Result<Ended, E> {
+    hunt_screened(source, provers, (plan, &Screening::Off), keeper, state, interrupt)
+}
+
+/// As [`hunt`], with instances screened first.
+pub(crate) fn hunt_screened<E: From<OracleError>>(
+    source: &dyn Source,
+    provers: &[&dyn Prover],
+    (plan, screening): (&Plan<'_>, &Screening),
+    keeper: &mut dyn Keeper<E>,
+    state: &mut State,
+    interrupt: &Interrupt,
+) -> Result<Ended, E> {
     loop {
         if let Some(ended) = state.end(plan, interrupt) {
             return Ok(ended);
         }
         let position = state.position;
         if position.turn < source.seeds() {
-            Step { source, provers, plan, interrupt }.make(state, keeper)?;
+            Step { source, provers, plan, screening, interrupt }.make(state, keeper)?;
         } else if position.fruitful {
             state.position = Position { round: position.round.saturating_add(1), ..Position::default() };
         } else {

@@ -11,7 +11,7 @@ use super::seeds::Unusable;
 use super::source::{Case, Source};
 use super::tally::{InternalError, Tally};
 use super::together;
-use super::{Keeper, Plan, State};
+use super::{Keeper, Plan, Screening, State};
 use crate::isolate::isolated;
 use crate::oracle::OracleError;
 use crate::oracle::prover::Prover;
@@ -26,6 +26,7 @@ pub(super) struct Step<'a> {
     pub(super) source: &'a dyn Source,
     pub(super) provers: &'a [&'a dyn Prover],
     pub(super) plan: &'a Plan<'a>,
+    pub(super) screening: &'a Screening,
     pub(super) interrupt: &'a Interrupt,
 }
 
@@ -101,7 +102,7 @@ impl Step<'_> {
                 let drawn = plan.configurations.map(|all| all.of(case));
                 let drawn: Option<Vec<&dyn Prover>> = drawn.map(|it| it.into_iter().map(|at| provers[at]).collect());
                 let hearing = Hearing { provers: drawn.as_deref().unwrap_or(provers), limit: plan.limit, interrupt };
-                let result = isolated(|| hearing.hear(case));
+                let result = isolated(|| hearing.hear(case, self.screening));
                 if let Ok(Ok(heard)) = &result {
                     queue.charge(heard.seconds);
                     (plan.heard)(&heard.testimonies);

@@ -27,8 +27,9 @@ use crate::hunt::lists::Lists;
 use crate::hunt::outcome::Outcome;
 use crate::hunt::seeds::Seeds;
 use crate::hunt::source::Source;
-use crate::hunt::{Ended, Plan, State, Tally, hunt};
+use crate::hunt::{Ended, Plan, Screening, State, Tally, hunt_screened};
 use crate::oracle::prover::{InstalledProver, Prover};
+use crate::solver::answer::Answer;
 use crate::solver::process::{Interrupt, Scratch};
 use crate::solver::profile::Profiles;
 use crate::solver::provision::{Cache, known_profiles};
@@ -122,8 +123,15 @@ impl Begun {
         let names: Vec<&str> = provers.iter().map(|prover| prover.name()).collect();
         console.title(&format!("{}, seed {}", names.join(", "), args.seed));
         let watch = Display::new(&console, seeds, args, before);
-        let hunted = hunted(source.as_ref(), &provers, &plan, keeping, &watch, interrupt);
+        let screening = args.screening();
+        let hunted = hunted(source.as_ref(), &provers, (&plan, &screening), keeping, &watch, interrupt);
         seeds.last_note().iter().for_each(|note| watch.warn(note));
+        let has_timeouts = |tally: &Tally| tally.answers.values().any(|it| it.contains_key(Answer::Timeout.name()));
+        if matches!((&screening, &hunted), (Screening::Ladder(_), Ok((outcome, _))) if has_timeouts(&outcome.tally)) {
+            console.say(
+                "the hunt gave hard instances up early and counts them as timeouts; --limit gives each the same time",
+            );
+        }
         console.close();
         hunted
     }
@@ -154,7 +162,7 @@ impl Begun {
 pub(in crate::job) fn hunted(
     source: &dyn Source,
     provers: &[&dyn Prover],
-    plan: &Plan<'_>,
+    (plan, screening): (&Plan<'_>, &Screening),
     keeping: Keeping,
     watch: &dyn Watch,
     interrupt: &Interrupt,
@@ -166,7 +174,7 @@ pub(in crate::job) fn hunted(
     interrupt.until(deadline, |halt| {
         let mut store = Store::create(keeping, provers, watch, halt)?;
         let plan = Plan { heard: &|testimonies| watch.heard(testimonies), ..*plan };
-        let result = hunt::<anyhow::Error>(source, provers, &plan, &mut store, &mut state, halt);
+        let result = hunt_screened::<anyhow::Error>(source, provers, (&plan, screening), &mut store, &mut state, halt);
         // Where nothing was compared, that is said, with the same words.
         if state.tally.nothing_compared().is_none() {
             state.tally.warnings().iter().for_each(|warning| watch.warn(&format!("warning: {warning}")));

@@ -27,6 +27,7 @@ use crate::known::{self, Modulo, Pattern};
 use crate::number::counted;
 use crate::oracle::model::remove_printing;
 use crate::oracle::prover::{InstalledProver, Prover};
+use crate::record::write_atomically;
 use crate::reduce::property::{CRASH_PATIENCE, ExitCode, Keeps, KeptAnswer, Meter, Property, RunLimit, refusal};
 use crate::reduce::search::Tally;
 use crate::reduce::size::Size;
@@ -307,6 +308,9 @@ impl Workshop<'_> {
             },
             pool: &self.pool,
         };
+        // That the input lacks the property may turn out only after smaller scripts were written.
+        let earlier = args.out.as_ref().filter(|out| out.is_file()).map(std::fs::read).transpose();
+        let earlier = earlier.context("--out names a file that cannot be read")?;
         let failure = Mutex::new(None);
         let on_best = |script: &Script, size: &Size, tally: &Tally| {
             bytes.store(size.bytes, Ordering::Relaxed);
@@ -328,6 +332,11 @@ impl Workshop<'_> {
         let reduced = reduce(self.script, &Modulo { property, known: self.known }, &plan, &on_best, self.interrupt);
         if let Some(error) = failure.into_inner().unwrap_or_else(std::sync::PoisonError::into_inner) {
             return Err(error);
+        }
+        match (&reduced, &args.out, earlier) {
+            (Ok(None), Some(out), Some(earlier)) => write_atomically(out, &earlier)?,
+            (Ok(None), Some(out), None) if out.is_file() => std::fs::remove_file(out)?,
+            _ => {}
         }
         Ok(reduced?)
     }

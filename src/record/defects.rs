@@ -41,6 +41,8 @@ pub(super) const RUNS: &str = "runs.csv";
 const REPORT: &str = "report.md";
 /// Why a suspicion is a defect that a triage has confirmed.
 pub const BY_TRIAGE: &str = "confirmed by the triage";
+/// Why a candidate of the ladder is refuted without a confirmation.
+pub(crate) const NOT_SLOW: &str = "not slow at the whole limit";
 /// What a candidate's report says until a confirmation has ended.
 const NOT_CONFIRMED: &str = "Not confirmed yet.";
 

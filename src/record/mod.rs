@@ -32,6 +32,7 @@ pub(crate) use beginning::{read_screening, write_screening};
 pub use checkpoint::Checkpoint;
 pub(crate) use copy::copy_search;
 pub(crate) use defects::INSTANCE;
+pub(crate) use defects::NOT_SLOW;
 pub use defects::{
     BY_TRIAGE, DefectStore, Findings, RunList, SearchRuns, open_defects, read_confirmation, read_defect,
 };

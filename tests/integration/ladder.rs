@@ -17,6 +17,11 @@ const TARGET: &str = r#"grep -q 'str.at' "$1" && while :; do :; done
 if grep -q '"wrong"' "$1"; then echo 'sat'; echo '((define-fun var0 () String "right"))'; exit; fi
 echo unknown"#;
 
+/// Says `unsat` to a script with `str.at` after 0.4 s of CPU time, however fast the machine is.
+const LATE: &str = r#"grep -q 'str.at' "$1" || { echo unknown; exit; }
+until read -r _ _ _ _ _ _ _ _ _ _ _ _ _ user system _ </proc/$$/stat && [ $((user + system)) -ge 40 ]; do :; done
+echo unsat"#;
+
 type Row = BTreeMap<String, String>;
 
 fn program(folder: &Path, words: &str) -> Output {
@@ -37,10 +42,14 @@ fn rows(run: &Path) -> Vec<Row> {
     table.into_deserialize().collect::<Result<_, _>>().expect("rows")
 }
 
-/// A folder with the solvers `mine`, `mute` and `other`, and seeds with these assertions.
+fn json(file: &Path) -> serde_json::Value {
+    serde_json::from_slice(&fs::read(file).expect("a file")).expect("JSON")
+}
+
+/// A folder with the solvers `mine`, `late`, `mute` and `other`, and seeds with these assertions.
 fn with_shell_solvers(assertions: &[&str]) -> tempfile::TempDir {
     let folder = tempfile::tempdir().expect("a folder");
-    let solvers = [("mine", TARGET), ("mute", "echo unknown"), ("other", "echo unsat")];
+    let solvers = [("mine", TARGET), ("late", LATE), ("mute", "echo unknown"), ("other", "echo unsat")];
     let profiles = solvers.map(|(name, does)| solver_that(folder.path(), name, does)).concat();
     fs::write(folder.path().join("own.toml"), profiles).expect("a file");
     fs::create_dir(folder.path().join("seeds")).expect("a folder");
@@ -119,14 +128,14 @@ fn the_first_reference_that_answers_counts_and_a_wrong_model_is_noticed() {
     let references = "--reference small-models --reference mute --reference other";
     told(folder, &format!("fuzz {common} {references} --no-confirm -o run"));
     let answered_by = |number: &str| {
-        let text = fs::read_to_string(run.join("candidates").join(number).join("defect.json")).expect("a candidate");
-        let record: serde_json::Value = serde_json::from_str(&text).expect("JSON");
+        let record = json(&run.join("candidates").join(number).join("defect.json"));
         (record["id"].as_u64().expect("a number"), record["reference"].as_str().expect("a name").to_owned())
     };
     let expected = [(0, "small-models".to_owned()), (1, "other".to_owned())];
     assert_eq!(BTreeMap::from(["001", "002"].map(answered_by)), BTreeMap::from(expected));
     assert_eq!(rows(&run)[2]["target_result"], "invalid-model");
     assert!(run.join("suspects/000002.smt2").is_file());
+    assert_eq!(json(&run.join("environment.json"))["solvers"]["reference-3"]["name"], "other");
 
     // Without an answer of a reference, the target stays at the first step.
     told(folder, &format!("fuzz {common} --reference mute -o alone"));
@@ -178,4 +187,42 @@ fn a_reference_that_breaks_after_generation_0_ends_the_run() {
     let output = program(folder, &format!("{common} --resume run --generations 20"));
     let said = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.code() == Some(3) && said.contains("the reference refuses"), "{said}");
+}
+
+#[test]
+fn a_candidate_that_is_answered_within_the_whole_limit_is_refuted_and_in_no_defect() {
+    let folder = with_shell_solvers(&[r#"(= (str.at var0 1) "a")"#]);
+    let (folder, solvers) = (folder.path(), "--profiles own.toml --target late --reference other");
+    told(
+        folder,
+        &format!("fuzz {solvers} --seeds seeds --pop 1 --generations 1 --no-confirm --no-triage --no-hunt -o run"),
+    );
+    assert_eq!(json(&folder.join("run/candidates/001/defect.json"))["state"], "refuted");
+    told(folder, "triage run --profiles own.toml --budget 1s --no-explain -o triaged");
+    assert_eq!(json(&folder.join("triaged/triage.json"))["dropped"][0]["reason"], "not slow at the whole limit");
+}
+
+#[test]
+fn a_reduction_that_is_refused_late_leaves_its_output_file_as_it_was() {
+    let folder = with_shell_solvers(&["(= (str.at var0 0) var0)"]);
+    let folder = folder.path();
+    fs::write(folder.join("old.smt2"), "mine").expect("a file");
+    let reduce = "reduce seeds/0.smt2 --keep slow --profiles own.toml --target late --reference other --max-tests 1";
+    for (out, content) in [("old.smt2", Some("mine")), ("new.smt2", None)] {
+        assert_eq!(program(folder, &format!("{reduce} --out {out}")).status.code(), Some(2));
+        assert_eq!(fs::read_to_string(folder.join(out)).ok().as_deref(), content);
+    }
+}
+
+#[test]
+fn a_hunt_climbs_to_what_a_hard_seed_needs_unless_it_has_a_limit() {
+    let folder = with_shell_solvers(&[r#"(= var0 "b")"#, r#"(= (str.at var0 1) "a")"#]);
+    let hunt = "hunt --profiles own.toml --solver late --seeds seeds --minimise none -n 17";
+    for (out, more, has_ladder) in [("ladder", "", true), ("whole", "--limit 2s", false)] {
+        let said = told(folder.path(), &format!("{hunt} {more} -o {out}"));
+        let outcome = json(&folder.path().join(out).join("hunt.json"));
+        assert_eq!(outcome["answers"]["late@1.2.3"]["timeout"].is_number(), has_ladder, "{outcome}");
+        assert_eq!(said.contains("gave hard instances up early"), has_ladder, "{said}");
+        assert_eq!(outcome["defects"][0]["kind"], "refutation-unsoundness");
+    }
 }

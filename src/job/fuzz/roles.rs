@@ -181,13 +181,18 @@ impl Roles {
     }
 
     fn records(&self) -> BTreeMap<String, SolverRecord> {
-        self.solvers().map(|(role, solver)| (role.to_owned(), record(solver))).collect()
+        self.solvers().map(|(role, solver)| (role, record(solver))).collect()
     }
 
     /// The solvers with the names of their roles.
-    fn solvers(&self) -> impl Iterator<Item = (&'static str, &Solver)> {
+    fn solvers(&self) -> impl Iterator<Item = (String, &Solver)> {
         let instrumented = self.instrumented.as_ref().map(|instrumented| ("instrumented", &instrumented.solver));
-        [("target", &self.target), ("reference", &self.reference)].into_iter().chain(instrumented)
+        let named = [("target", &self.target), ("reference", &self.reference)].into_iter().chain(instrumented);
+        let further = self.further.iter().zip(2..).filter_map(|(reference, number): (_, u32)| match reference {
+            Reference::Solver(prover) => Some((format!("reference-{number}"), prover.solver())),
+            Reference::ModelSearch => None,
+        });
+        named.map(|(role, solver)| (role.to_owned(), solver)).chain(further)
     }
 
     /// Checks that the solvers are those of an earlier run: measurements of different versions do not mix.
@@ -195,6 +200,6 @@ impl Roles {
     /// # Errors
     /// Names the role that differs.
     pub(super) fn check_same_as(&self, environment: &Environment) -> anyhow::Result<()> {
-        self.solvers().try_for_each(|(role, solver)| check_same(environment, role, solver))
+        self.solvers().try_for_each(|(role, solver)| check_same(environment, &role, solver))
     }
 }

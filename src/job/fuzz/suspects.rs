@@ -9,7 +9,7 @@ use crate::console::say;
 use crate::hunt::choices::Minimise;
 use crate::hunt::outcome::{Outcome, names as hunt_names};
 use crate::hunt::source::Themselves;
-use crate::hunt::{Plan, Position};
+use crate::hunt::{Plan, Position, Screening};
 use crate::job::hunt::{Keeping, Unwatched, hunted};
 use crate::job::input::read_script;
 use crate::job::recorded::{load_theories, recorded};
@@ -75,7 +75,7 @@ pub(super) fn judge_suspects(
         deadline,
     };
     let source = Themselves::new(&suspects);
-    let (outcome, result) = hunted(&source, &provers, &plan, keeping, &Unwatched, interrupt)?;
+    let (outcome, result) = hunted(&source, &provers, (&plan, &Screening::Off), keeping, &Unwatched, interrupt)?;
     result?;
     let is_judged = |name: &String| {
         outcome.tally.asked.contains_key(name) || outcome.defects.iter().any(|defect| defect.seed == *name)

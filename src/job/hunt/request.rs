@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::config::duration;
 use crate::hunt::choices::{INSTANCES, Minimise, StrategyName};
 use crate::hunt::parameters::{FormulaParameters, MutantParameters, StormParameters};
+use crate::hunt::{Ladder, Screening};
 use crate::oracle::correctness::Kind;
 use crate::solver::profile::SolverSpec;
 
@@ -75,6 +76,16 @@ impl HuntRequest {
     /// CPU time of each run.
     pub(super) fn limit(&self) -> Duration {
         self.limit.unwrap_or_else(|| self.strategy.limit())
+    }
+
+    /// How instances are screened. A limit that the user names holds for every run. Chains of mutants gain nothing by the
+    /// ladder, because a hard mutant's successors are hard too.
+    pub(super) fn screening(&self) -> Screening {
+        match (self.strategy, self.limit) {
+            (StrategyName::None, _) => Screening::Off,
+            (StrategyName::Storm, None) => Screening::Ladder(Ladder::default()),
+            _ => Screening::Servers,
+        }
     }
 
     /// How many instances at most.

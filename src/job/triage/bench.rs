@@ -72,8 +72,13 @@ impl<'a> Bench<'a> {
         let target = working(&args.target)?;
         let reference = working(&args.reference)?;
         // The candidates of a run may be quick for one of its further references alone.
-        let names = runs_of_these_solvers(args).first().map(|run| read_screening(run)).transpose()?.unwrap_or_default();
-        let further = further_references(&names.further_references, |name| Ok(working(&SolverSpec::parse(name)?)?))?;
+        let mut names = Vec::new();
+        for run in runs_of_these_solvers(args) {
+            let mut of_run = read_screening(&run)?.further_references;
+            of_run.retain(|name| !names.contains(name));
+            names.extend(of_run);
+        }
+        let further = further_references(&names, |name| Ok(working(&SolverSpec::parse(name)?)?))?;
         let fragment = shared_fragment(&target, &reference, LOGIC)?;
         let verifiers = verifiers(&profiles, &cache, [&target, &reference]);
         let also = args.also.iter().map(|spec| provided(spec, &profiles, interrupt).map(InstalledProver::new));

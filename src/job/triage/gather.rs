@@ -12,7 +12,7 @@ use crate::job::instances::{Instance, holds_defects, instances_of};
 use crate::job::place::{is_same, is_within};
 use crate::job::recorded::recorded;
 use crate::oracle::performance::RunRow;
-use crate::record::{BY_TRIAGE, names, read_confirmation, read_defect, version};
+use crate::record::{BY_TRIAGE, NOT_SLOW, names, read_confirmation, read_defect, version};
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::printer::{PrintOptions, print};
 use crate::smtlib::script::Script;
@@ -25,8 +25,8 @@ pub(super) struct Raw {
     pub(super) script: Script,
     /// Its text as it is in the file.
     pub(super) text: String,
-    /// Whether it is a candidate or defect of a run with the same solvers and limit, and so is slow.
-    pub(super) is_slow: bool,
+    /// Whether a run with the same solvers and limit found it slow; `None` if it is of no such run.
+    pub(super) is_slow: Option<bool>,
     /// Whether that run has confirmed it.
     pub(super) confirmed_by_run: bool,
     /// The script that the run has confirmed, in the target's dialect, and the runs that did.
@@ -95,10 +95,10 @@ fn confirmation(instance: &Instance) -> Option<(String, Vec<RunRow>)> {
     read_confirmation(instance.path.parent()?).ok()?
 }
 
-/// Whether an earlier triage has made a defect of this instance, and not the search.
-fn by_triage(instance: &Instance) -> bool {
+/// Whether the run that an instance is of gives this reason for its state.
+fn has_reason(instance: &Instance, reason: &str) -> bool {
     let folder = instance.path.parent().unwrap_or(&instance.path);
-    read_defect(folder).is_ok_and(|record| record.is_some_and(|record| record.reason == BY_TRIAGE))
+    read_defect(folder).is_ok_and(|record| record.is_some_and(|record| record.reason == reason))
 }
 
 /// Reads the instances; the second list says of the others why they cannot be read.
@@ -106,11 +106,17 @@ pub(super) fn raws(args: &TriageRequest) -> anyhow::Result<(Vec<Raw>, Vec<Droppe
     let mut raws = Vec::new();
     let mut unreadable: Vec<Dropped> = Vec::new();
     let runs = runs_of_these_solvers(args);
+    let at_this_limit: Vec<&PathBuf> =
+        runs.iter().filter(|root| recorded(root).is_ok_and(|(config, _)| config.limit == args.limit)).collect();
     for instance in instances_of(&args.inputs, true)? {
         let run = runs.iter().find(|root| instance.path.starts_with(root));
         let is_defect = run.is_some_and(|root| instance.path.starts_with(root.join(names::DEFECTS)));
-        let confirmed_by_run = is_defect && !by_triage(&instance);
-        let is_slow = run.is_some();
+        let confirmed_by_run = is_defect && !has_reason(&instance, BY_TRIAGE);
+        let is_slow = match run {
+            // It may well be slow at a shorter limit than the run's.
+            Some(root) if has_reason(&instance, NOT_SLOW) => at_this_limit.contains(&root).then_some(false),
+            run => run.map(|_| true),
+        };
         match read_text(&instance.path).and_then(|text| Ok((parsed(&instance.path, &text)?, text))) {
             Ok((script, text)) => {
                 let confirmation = if confirmed_by_run { confirmation(&instance) } else { None };

@@ -12,12 +12,13 @@ use super::bench::Bench;
 use super::gather::{Raw, runs_of_these_solvers};
 use super::reductions::{Group, Slowed};
 use crate::console::progress;
+use crate::evaluate::complexity::complexity;
 use crate::isolate::isolated;
 use crate::known::{self, Pattern, Trial};
 use crate::operator::normal::{OPENINGS, opened};
 use crate::oracle::OracleError;
 use crate::oracle::prover::Prover;
-use crate::record::{read_defects, read_lessons, write_atomically};
+use crate::record::{NOT_SLOW, read_defects, read_lessons, write_atomically};
 use crate::reduce::property::{Judgement, Property, Rigour};
 use crate::reduce::size::Size;
 use crate::smtlib::canonical::canonical_hash;
@@ -130,7 +131,10 @@ impl Bench<'_> {
 
     /// Why an instance is not slow; none if it is.
     fn lack(&self, raw: &Raw) -> anyhow::Result<Option<Reason>> {
-        if raw.is_slow || self.reduced_file(&raw.script, &[]).is_file() {
+        if raw.is_slow == Some(false) {
+            return Ok(Some(Reason::Unfit(NOT_SLOW.to_owned())));
+        }
+        if raw.is_slow == Some(true) || self.reduced_file(&raw.script, &[]).is_file() {
             return Ok(None);
         }
         if self.has_reduced_enough() {
@@ -261,7 +265,7 @@ impl Ask for Peeling<'_> {
     }
 
     fn size(&self, script: &Script) -> u64 {
-        Size::of(script, self.bench.target.dialect()).complexity
+        complexity(script)
     }
 }
 

@@ -68,14 +68,19 @@ impl Recorder {
         self.generations.append(row)
     }
 
+    /// Waits until all scripts and evaluations are on the disk.
+    pub(crate) fn sync(&mut self) -> Result<(), RecordError> {
+        self.scripts.sync()?;
+        self.log.sync()
+    }
+
     /// Replaces the checkpoint, then forgets the traces of the dead.
     ///
     /// # Errors
     /// [`RecordError::Write`]; the old checkpoint stays.
     pub fn checkpoint(&mut self, checkpoint: &Checkpoint) -> Result<(), RecordError> {
         // What the checkpoint counts on must be on the disk before it.
-        self.scripts.sync()?;
-        self.log.sync()?;
+        self.sync()?;
         checkpoint.write(&self.directory)?;
         self.checkpointed = Some(Instant::now());
         let CheckpointRecord { population, next_id, .. } = &checkpoint.record;

@@ -1,6 +1,7 @@
 //! How long the solvers take on the result sets: the distribution of times (the paper's Fig. 3) and the cactus plot.
 
 use super::{LEAST, WIDE, arm_stroke, count, line_entry, pooled, seconds_list};
+use crate::evaluate::individual::SKIPPED;
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Stroke, dash};
@@ -49,7 +50,8 @@ fn lack(pools: &[Pool]) -> Option<String> {
 pub(super) fn given_up(study: &Study) -> &'static str {
     if study.runs().any(|run| run.screening.ladder.is_some()) {
         " The search only screened: its times may lack a solver's start, most scripts were not given to the reference, and the \
-         target went on to the last limit only where a reference answered. Runs that were left out or stopped count as unsolved."
+         target went on to the last limit only where a reference answered. Runs that were stopped count as unsolved, and \
+         plots of both solvers have only the scripts that both ran."
     } else if study.runs().any(|run| run.config.variant.is_frugal()) {
         " The search stopped the reference after an eighth of the limit, and then the target too: such runs count as unsolved, \
          although more time might have been enough."
@@ -134,7 +136,12 @@ fn limits(pools: &[Pool]) -> impl Iterator<Item = (f64, String)> {
 
 /// The cactus plot of both solvers.
 pub(super) fn cactus_figure(study: &Study) -> Figure {
-    let pools = pools(study);
+    let mut pools = pools(study);
+    let lack = lack(&pools);
+    // A reference has not failed on what it was never asked.
+    for pool in &mut pools {
+        pool.members.retain(|member| member.reference_result != SKIPPED);
+    }
     let (target, reference) = study.solvers();
     Figure {
         name: "cactus",
@@ -145,7 +152,7 @@ pub(super) fn cactus_figure(study: &Study) -> Figure {
              more unsolved, and the distance between an arm's two lines is how much slower the target is. {}",
             source(study, &pools)
         ),
-        drawing: lack(&pools).map_or_else(|| Ok(draw_cactus(study, &pools)), Err),
+        drawing: lack.map_or_else(|| Ok(draw_cactus(study, &pools)), Err),
         data: data(study, &pools),
     }
 }

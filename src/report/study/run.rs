@@ -95,6 +95,7 @@ impl Run {
         version::check(root)?;
         let config_path = root.join(names::CONFIG);
         let config = Config::resolve(Settings::read(&config_path)?)?;
+        let screening = read_screening(root)?;
         let config_text =
             std::fs::read_to_string(&config_path).map_err(|source| ReportError::Read { path: config_path, source })?;
         let environment = root.join(names::ENVIRONMENT).is_file().then(|| read_environment(root)).transpose()?;
@@ -119,7 +120,7 @@ impl Run {
             by_id,
             sums,
             stride,
-            screening: read_screening(root)?,
+            screening,
             evaluations,
             generations: read_rows(&root.join(names::GENERATIONS))?,
             front: if is_over { read_rows(&root.join(names::FRONT))? } else { Vec::new() },
