@@ -11,7 +11,7 @@ use std::cell::OnceCell;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-pub(crate) use rungs::{Calibration, Rungs};
+pub(crate) use rungs::Rungs;
 
 use crate::evaluate::individual::{Individual, Observation, Screened, Timed};
 use crate::evaluate::runtime::is_valid;

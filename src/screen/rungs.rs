@@ -20,15 +20,14 @@ const LAST_SHARE: u32 = 8;
 const SHORTEST_LAST: Duration = Duration::from_millis(125);
 /// The first limit is this many times the target's median run, and the last one at least twice that.
 const FACTOR: f64 = 3.0;
-const SHORTEST_FIRST: Duration = Duration::from_millis(15);
+/// About what a reference costs: below that, it is cheaper to let the target go on.
+const SHORTEST_FIRST: Duration = Duration::from_millis(25);
 /// The short limit of the references is their quickest run and the run's limit divided by this.
 const SHORT_REFERENCE_SHARE: u32 = 40;
 /// The longest run of the calibration.
 const LONGEST_CALIBRATION: Duration = Duration::from_millis(250);
 /// Runs of a trivial script of which the quickest is a solver's start. The first ones are new processes.
 const TRIVIAL_RUNS: usize = 6;
-/// A reference is dear if its start takes more than so many of the target's.
-const DEAR_REFERENCE: f64 = 1.25;
 /// A run that did less work than this says little about the solver's rate.
 const LEAST_WORK: u64 = 2000;
 
@@ -52,17 +51,9 @@ pub(crate) struct Rungs {
     pub(crate) last_work: Option<u64>,
 }
 
-/// What a ladder's calibration came to.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Calibration {
-    pub(crate) rungs: Rungs,
-    /// Small scripts for each other one: 1 or 2. They seldom need a reference, so they are the cheaper the dearer that is.
-    pub(crate) small_per_script: u32,
-}
-
-impl Calibration {
-    /// That of a run with this `limit`, from the solvers' runs on a trivial script and the target's on a few of the run's.
-    pub(crate) fn of(
+impl Rungs {
+    /// Those of a run with this `limit`, from the solvers' runs on a trivial script and the target's on a few of the run's.
+    pub(crate) fn calibrated(
         (solver, references): (&Solver, &References),
         scripts: &[Script],
         limit: Duration,
@@ -84,12 +75,9 @@ impl Calibration {
             // A script that is not run says nothing.
             runs.extend((run.timed.cpu_seconds > 0.0).then_some((run.timed.cpu_seconds, run.work)));
         }
-        let small_per_script = if of_references > DEAR_REFERENCE * start { 2 } else { 1 };
-        Ok(Calibration { rungs: Rungs::fitted(runs, milliseconds(of_references), limit), small_per_script })
+        Ok(Rungs::fitted(runs, milliseconds(of_references), limit))
     }
-}
 
-impl Rungs {
     /// The rungs for these CPU seconds and counts of work of the target, and this quickest run of the references.
     fn fitted(mut runs: Vec<(f64, Option<u64>)>, of_references: Duration, limit: Duration) -> Self {
         runs.sort_by(|one, other| one.0.total_cmp(&other.0));
@@ -145,17 +133,17 @@ mod tests {
 
     #[test]
     fn the_limits_follow_the_median_run_within_bounds() {
-        assert_eq!(fitted(&[(0.05, None), (0.006, None), (0.004, None)]), (18, 125, None));
-        assert_eq!(fitted(&[(0.001, None)]), (15, 125, None));
+        assert_eq!(fitted(&[(0.05, None), (0.01, None), (0.004, None)]), (30, 125, None));
+        assert_eq!(fitted(&[(0.001, None)]), (25, 125, None));
         assert_eq!(fitted(&[(0.05, None)]), (150, 300, None));
         assert_eq!(fitted(&[(0.25, None)]), (500, 1000, None));
-        assert_eq!(fitted(&[]), (15, 125, None));
+        assert_eq!(fitted(&[]), (25, 125, None));
     }
 
     #[test]
     fn a_solver_that_counts_its_work_gets_what_it_does_in_the_last_limit() {
         let unit = 1.0 / 256.0;
         let runs = [(unit, Some(20)), (2.0 * unit, Some(900)), (9.0 * unit, Some(8000))];
-        assert_eq!(fitted(&runs), (24, 125, Some(32_000)));
+        assert_eq!(fitted(&runs), (25, 125, Some(32_000)));
     }
 }

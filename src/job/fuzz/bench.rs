@@ -21,7 +21,7 @@ use crate::oracle::references::{References, as_read};
 use crate::random::rng_for;
 use crate::reduce::Ended;
 use crate::reduce::property::Meter;
-use crate::screen::{Account, Calibration, Ladder, Rungs};
+use crate::screen::{Account, Ladder, Rungs};
 use crate::search::Crowding;
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::script::Script;
@@ -95,12 +95,12 @@ impl Bench {
     }
 
     /// Limits of a ladder that fit this target and machine.
-    pub(super) fn calibrated(&self, interrupt: &Interrupt) -> Result<Calibration, EvaluateError> {
+    pub(super) fn calibrated(&self, interrupt: &Interrupt) -> Result<Rungs, EvaluateError> {
         let swarm = Swarm::new(&self.fragment, 0);
         let scripts: Vec<Script> =
             (0..CALIBRATION_SCRIPTS).map(|slot| swarm.generate(&mut rng_for(0, 0, slot))).collect();
         let solvers = (self.target.screening(interrupt).solver(), self.references.screening(interrupt));
-        Calibration::of(solvers, &scripts, self.evaluator.limit, interrupt)
+        Rungs::calibrated(solvers, &scripts, self.evaluator.limit, interrupt)
     }
 
     /// Lets it evaluate by a ladder with these limits, if there are any.

@@ -123,11 +123,10 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     let (notes, lines, environment) = (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));
     let further_references = roles.further_names(&screening.further_references);
     let bench = Bench::new(roles, &config, jobs)?;
-    let calibration = has_ladder.then(|| bench.calibrated(interrupt)).transpose()?;
-    let ladder = calibration.map(|calibration| calibration.rungs);
+    let ladder = has_ladder.then(|| bench.calibrated(interrupt)).transpose()?;
     let bench = bench.with_ladder(ladder, interrupt);
-    let small_slots =
-        calibration.map_or(0, |calibration| config.population.saturating_mul(calibration.small_per_script));
+    // Not calibrated: which scripts a seed gives must not depend on a clock.
+    let small_slots = if has_ladder { config.population.saturating_mul(3) / 2 } else { 0 };
     let directory = RunDirectory::create(out)?;
     for note in &notes {
         console.say(note);
