@@ -85,6 +85,11 @@ pub(super) fn class_of(script: &Script) -> String {
     format!("{} assertions: {}", script.assertions().count(), operators.join(" "))
 }
 
+/// Whether a confirmation of this candidate has ended.
+fn was_tried(candidate: &DefectRecord) -> bool {
+    !candidate.reason.is_empty() && candidate.reason != NOT_SLOW
+}
+
 /// A script and the verdict on it, or why it cannot be read.
 type Judged = Result<(Script, Verdict), String>;
 
@@ -128,7 +133,7 @@ impl Campaign<'_> {
             let budget = self.setup.config.stop.budget;
             let over = ending == Some(StopReason::Budget) || self.clock.is_past(self.search_budget());
             let defects = self.recorder.defects();
-            let untried = defects.all().all(|defect| defect.reason.is_empty() || defect.reason == NOT_SLOW);
+            let untried = defects.all().all(|defect| !was_tried(defect));
             let owed = untried || (over && defects.count(DefectState::Confirmed) == 0);
             let in_time = !self.clock.is_past(budget.map(|budget| budget + self.overtime()));
             let may = if over { owed && in_time } else { owed || self.share_lasts() };
@@ -171,7 +176,7 @@ impl Campaign<'_> {
         let defects = self.recorder.defects();
         let knowledge = &self.state.knowledge;
         let tried: BTreeSet<&str> =
-            defects.all().filter(|each| !each.reason.is_empty()).map(|each| each.class.as_str()).collect();
+            defects.all().filter(|each| was_tried(each)).map(|each| each.class.as_str()).collect();
         let untried = || defects.all().filter(|each| each.reason.is_empty() && !knowledge.explains(each.number));
         let confirmed: BTreeSet<u32> =
             defects.all().filter(|each| each.state == DefectState::Confirmed).map(|each| each.id).collect();

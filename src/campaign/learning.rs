@@ -37,7 +37,8 @@ const STREAM: u64 = 0x6b6e_6f77_6e00;
 pub struct Learned {
     /// The reduced script; none if the candidate is not slow.
     pub core: Option<Script>,
-    /// Whether the reduction was stopped before its end.
+    /// Whether the reduction was stopped before its end. Without a reduced script: whether it stays open that a candidate of the
+    /// ladder is slow, because the target did not answer it.
     pub unfinished: bool,
     /// The reduced script with wider bit-vectors, if its confirmation needs that.
     pub widened: Option<Script>,
@@ -224,7 +225,7 @@ impl Campaign<'_> {
             solver_seconds,
         };
         let is_untried = || self.recorder.defects().all().any(|each| each.number == number && each.reason.is_empty());
-        if core.is_none() && self.recorder.screening().ladder.is_some() && is_untried() {
+        if core.is_none() && !unfinished && self.recorder.screening().ladder.is_some() && is_untried() {
             self.recorder.conclude(number, DefectState::Refuted, NOT_SLOW.to_owned(), &[], Findings::default())?;
         }
         let before = self.state.knowledge.distinct.len();

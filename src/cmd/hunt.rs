@@ -68,7 +68,7 @@ pub struct HuntArgs {
     /// computed
     #[arg(long, value_name = "SOLVER", help_heading = QUESTIONS)]
     pub models_from: Option<SolverSpec>,
-    /// CPU time of each run. Without it, STORM gives hard instances up early [default: 8s where seeds are mutated, else 2s]
+    /// CPU time of each run. Without it, STORM gives slower instances up early [default: up to 2s for STORM, 8s for mutants, else 2s]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = QUESTIONS)]
     pub limit: Option<Duration>,
     /// The random seed: equal seeds give equal instances, whatever --jobs is

@@ -13,6 +13,7 @@ use crate::oracle::correctness::{Finding, Kind, Truth, judge};
 use crate::oracle::model::without_own_options;
 use crate::oracle::prover::Prover;
 use crate::oracle::testimony::Testimony;
+use crate::solver::answer::Answer;
 use crate::solver::process::Interrupt;
 
 /// One of so many instances is screened by new processes: only they show a crash while a solver frees its memory.
@@ -52,11 +53,19 @@ impl Hearing<'_> {
             Screening::Ladder(ladder) => Some(ladder),
         };
         let (mut testimonies, mut is_evidence) = (Vec::new(), true);
+        // Each seed counts its instances from 1, and a short hunt sees only the first few.
+        let turn = case.seed.bytes().map(u32::from).fold(case.number, u32::wrapping_add);
         for &prover in self.provers {
             let of = (prover.name(), case.seed.as_str());
-            let served = prover.for_screening(self.interrupt).filter(|_| !case.number.is_multiple_of(PROCESS_ONE_IN));
+            let served = prover.for_screening(self.interrupt).filter(|_| !turn.is_multiple_of(PROCESS_ONE_IN));
             let limit = ladder.map_or(self.limit, |ladder| ladder.limit(of, self.limit));
-            let testimony = Testimony::of(served.unwrap_or(prover), &case.script, limit, self.interrupt)?;
+            let ask = |limit| Testimony::of(served.unwrap_or(prover), &case.script, limit, self.interrupt);
+            let mut testimony = ask(limit)?;
+            // A model that nobody has checked yet is worth the whole limit.
+            if limit < self.limit && testimony.own_check == Some(Answer::Timeout) {
+                let earlier = std::mem::replace(&mut testimony, ask(self.limit)?);
+                testimony.check_seconds += earlier.seconds();
+            }
             if let Some(ladder) = ladder {
                 ladder.note(of, &testimony.timed, limit, self.limit);
             }

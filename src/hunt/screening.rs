@@ -53,7 +53,8 @@ impl Ladder {
         let mut solvers = self.solvers();
         let OfSolver { quickest, next } = solvers.entry(solver.to_owned()).or_default();
         let limit = match run.answer {
-            Answer::Timeout if limit < whole => 2 * limit,
+            // Instances that ran side by side had the same limit, and each of them counts.
+            Answer::Timeout if limit < whole => whole.min(2 * limit.max(next.get(seed).copied().unwrap_or_default())),
             // More time did not help.
             Answer::Timeout => SHORTEST,
             Answer::Sat | Answer::Unsat | Answer::Unknown(_) => {

@@ -129,7 +129,7 @@ impl Begun {
         let has_timeouts = |tally: &Tally| tally.answers.values().any(|it| it.contains_key(Answer::Timeout.name()));
         if matches!((&screening, &hunted), (Screening::Ladder(_), Ok((outcome, _))) if has_timeouts(&outcome.tally)) {
             console.say(
-                "the hunt gave hard instances up early and counts them as timeouts; --limit gives each the same time",
+                "the hunt gave slower instances up early, as timeouts; a new hunt with --limit gives each the same time",
             );
         }
         console.close();

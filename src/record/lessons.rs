@@ -19,7 +19,8 @@ pub struct Lesson {
     pub id: u32,
     /// The reduced script in the target's dialect; none if the candidate was not slow when it was looked at again.
     pub core: Option<String>,
-    /// Whether the reduction was stopped before its end.
+    /// Whether the reduction was stopped before its end. Without a reduced script: whether it stays open that a candidate of the
+    /// ladder is slow, because the target did not answer it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unfinished: bool,
     /// The reduced script with wider bit-vectors, which is confirmed in its place.

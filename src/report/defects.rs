@@ -23,6 +23,8 @@ pub(super) struct Suspicion<'a> {
 /// A solver's run. Times are CPU seconds.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Timing<'a> {
+    /// Who ran.
+    pub(super) solver: &'a str,
     /// What it answered.
     pub(super) answer: &'a str,
     /// How long it took.
@@ -76,11 +78,12 @@ pub(super) fn of_runs(runs: &[Run]) -> (Vec<Suspicion<'_>>, usize) {
 }
 
 /// The slowest run among those at the highest limit: of a confirmation, or else the search's.
-fn timing<'a>(runs: &'a [DefectRun], purpose: &str, solver: &str, seconds: f64, limit: f64) -> Timing<'a> {
+fn timing<'a>(runs: &'a [DefectRun], purpose: &str, solver: &'a str, seconds: f64, limit: f64) -> Timing<'a> {
     let confirming = || runs.iter().filter(|run| run.purpose.starts_with(purpose));
     let mut searching = runs.iter().filter(|run| run.purpose == "search" && run.solver == solver);
     let slowest = confirming().max_by(|one, other| one.cpu_seconds.total_cmp(&other.cpu_seconds));
-    slowest.or(searching.next_back()).map_or(Timing { answer: "", seconds, limit }, |run| Timing {
+    slowest.or(searching.next_back()).map_or(Timing { solver, answer: "", seconds, limit }, |run| Timing {
+        solver: &run.solver,
         answer: &run.answer,
         seconds: run.cpu_seconds,
         limit: run.limit_seconds,

@@ -91,7 +91,8 @@ fn hunted(text: &str, options: &[&str]) -> (Output, TempDir) {
 
 #[test]
 fn the_folder_of_a_hunt_has_a_page_and_a_small_instance_with_its_assignment() {
-    let (output, folder) = hunted(REPLACED, &["--solver", "z3seq", "-n", "20", "--seed", "3", "--fail-on-defect"]);
+    let (output, folder) =
+        hunted(REPLACED, &["--solver", "z3seq", "--limit", "2s", "-n", "20", "--seed", "3", "--fail-on-defect"]);
     let out = folder.path().join("out");
     assert_eq!(output.status.code(), Some(1), "{}", String::from_utf8_lossy(&output.stderr));
     let read = |name: &str| fs::read_to_string(out.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"));
@@ -107,7 +108,7 @@ fn the_folder_of_a_hunt_has_a_page_and_a_small_instance_with_its_assignment() {
 #[test]
 fn a_finding_by_a_tactic_is_reduced_and_written_with_it() {
     let by_tactic = "z3seq 'check-sat-using=(then simplify smt)'";
-    let options = ["--solver", by_tactic, "-n", "20", "--seed", "3", "--fail-on-defect"];
+    let options = ["--solver", by_tactic, "--limit", "2s", "-n", "20", "--seed", "3", "--fail-on-defect"];
     let (output, folder) = hunted(REPLACED, &options);
     assert_eq!(output.status.code(), Some(1), "{}", String::from_utf8_lossy(&output.stderr));
     let finding = folder.path().join("out/findings/001");
@@ -124,7 +125,8 @@ fn a_solvers_model_of_the_seed_serves_as_an_assignment_whose_truth_is_computed()
     // No assignment of ours is likely to satisfy this; the solver's does.
     let text = "(set-logic SLIA)\n(declare-sort A 0)\n(declare-fun e () A)\n(declare-fun x () Int)\n\
         (assert (or (= (* 7 x) 91) (not (= e e))))\n(check-sat)\n";
-    let options = ["--solver", "z3", "--models-from", "z3seq", "-n", "10", "--incremental", "0", "--json"];
+    let options =
+        ["--solver", "z3", "--models-from", "z3seq", "--limit", "2s", "-n", "10", "--incremental", "0", "--json"];
     let (output, _folder) = hunted(text, &options);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let json: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");

@@ -136,6 +136,13 @@ fn the_first_reference_that_answers_counts_and_a_wrong_model_is_noticed() {
     assert_eq!(rows(&run)[2]["target_result"], "invalid-model");
     assert!(run.join("suspects/000002.smt2").is_file());
     assert_eq!(json(&run.join("environment.json"))["solvers"]["reference-3"]["name"], "other");
+    told(folder, "report run");
+    let page = fs::read_to_string(run.join("report/report.html")).expect("a page");
+    assert!(page.contains("# reference, small-models: sat") && page.contains("# reference, other: unsat"));
+    assert!(
+        page.contains("--reference mute --reference small-models --reference other")
+            && !page.contains("# reference, mute")
+    );
 
     // Without an answer of a reference, the target stays at the first step.
     told(folder, &format!("fuzz {common} --reference mute -o alone"));
@@ -217,12 +224,12 @@ fn a_reduction_that_is_refused_late_leaves_its_output_file_as_it_was() {
 #[test]
 fn a_hunt_climbs_to_what_a_hard_seed_needs_unless_it_has_a_limit() {
     let folder = with_shell_solvers(&[r#"(= var0 "b")"#, r#"(= (str.at var0 1) "a")"#]);
-    let hunt = "hunt --profiles own.toml --solver late --seeds seeds --minimise none -n 17";
+    let hunt = "hunt --profiles own.toml --solver late --seeds seeds --minimise none -n 20";
     for (out, more, has_ladder) in [("ladder", "", true), ("whole", "--limit 2s", false)] {
         let said = told(folder.path(), &format!("{hunt} {more} -o {out}"));
         let outcome = json(&folder.path().join(out).join("hunt.json"));
         assert_eq!(outcome["answers"]["late@1.2.3"]["timeout"].is_number(), has_ladder, "{outcome}");
-        assert_eq!(said.contains("gave hard instances up early"), has_ladder, "{said}");
+        assert_eq!(said.contains("gave slower instances up early"), has_ladder, "{said}");
         assert_eq!(outcome["defects"][0]["kind"], "refutation-unsoundness");
     }
 }

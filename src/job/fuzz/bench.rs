@@ -190,15 +190,17 @@ impl Learn for Bench {
         let most = LESSON_LIMITS * cores.limit.as_secs_f64().max(1.0);
         let bounded = Cores { is_over: &|| interrupt.is_set() || meter.spent().solver_seconds > most, ..cores };
         // The ladder's last step is shorter than the limit, and a reduction of what is not slow would be in vain.
-        if self.rungs.is_some()
-            && !ran_out(&cores.slow().screen_target(script, None, cores.limit, interrupt)?, cores.limit)
-        {
-            return Ok(Learned { solver_seconds: meter.spent().solver_seconds, ..Learned::default() });
+        if self.rungs.is_some() {
+            let run = cores.slow().screen_target(script, None, cores.limit, interrupt)?;
+            if !ran_out(&run, cores.limit) {
+                let unfinished = !run.answer.is_solved();
+                return Ok(Learned { unfinished, solver_seconds: meter.spent().solver_seconds, ..Learned::default() });
+            }
         }
         let learned = match bounded.reduced(script, known, None)? {
             Err(lack) => {
                 tracing::info!(name, lack, "nothing is to be learned");
-                Learned::default()
+                Learned { unfinished: self.rungs.is_some(), ..Learned::default() }
             }
             Ok(reduction) if reduction.ended != Ended::Fixpoint && interrupt.is_set() => {
                 return Err(OracleError::Interrupted);

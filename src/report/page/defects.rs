@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use super::smt;
 use super::table::{Cell, table};
+use crate::oracle::model_search;
 use crate::record::format::{EvaluationRow, SolverRecord};
 use crate::record::names;
 use crate::report::defects::{Suspicion, Timing, of_runs};
@@ -176,7 +177,10 @@ fn commands(one: &Suspicion<'_>) -> String {
     let solvers = one.run.environment.as_ref().map(|environment| &environment.solvers);
     let dialects = config.resolved.as_ref().map(|resolved| (resolved.target_dialect, resolved.reference_dialect));
     let mut read = instance.clone();
-    for (role, timing) in [("target", &one.target), ("reference", &one.reference)] {
+    // The record has the dialect of the first reference only, so `evaluate` is the command for any of several.
+    let has_several = !one.run.screening.further_references.is_empty();
+    let only_reference = (!has_several).then_some(("reference", &one.reference));
+    for (role, timing) in std::iter::once(("target", &one.target)).chain(only_reference) {
         let Some(solver) = solvers.and_then(|solvers| solvers.get(role)) else { continue };
         if let Some((own, other)) = dialects.filter(|(own, other)| role == "reference" && own != other) {
             read = "reference.smt2".into();
@@ -193,12 +197,21 @@ fn commands(one: &Suspicion<'_>) -> String {
         );
         let _ = writeln!(out, "(ulimit -t {}; {} {read})", timing.limit.ceil() + 1.0, invocation(solver));
     }
+    let reference = if has_several { one.reference.solver } else { &config.reference };
+    if has_several {
+        let Timing { answer, seconds, .. } = one.reference;
+        let _ = writeln!(out, "# reference, {reference}: {answer} after {} s of CPU time", short(seconds));
+    }
+    if reference == model_search::NAME {
+        let _ = writeln!(out, "mulstringfuzz eval --search {instance}");
+        return out;
+    }
     let _ = writeln!(out, "# both, timed as the search does");
     let _ = writeln!(
         out,
         "mulstringfuzz evaluate --no-coverage --target {} --reference {} --limit {}ms {instance}",
         quote(&config.target),
-        quote(&config.reference),
+        quote(reference),
         config.limit.as_millis()
     );
     out

@@ -62,6 +62,12 @@ pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
         }
         out.push_str("<p>Configuration (config.toml); <code>mulstringfuzz fuzz --config config.toml --out NEW</code> runs it again:</p>");
         copyable(out, "toml", &escape(&run.config_text));
+        if !run.screening.further_references.is_empty() {
+            let all = std::iter::once(&run.config.reference).chain(&run.screening.further_references);
+            let options: Vec<String> = all.map(|name| format!("--reference {}", quote(name))).collect();
+            out.push_str("<p>The file names only the first reference. Outside of the run's folder, add:</p>");
+            copyable(out, "shell", &escape(&options.join(" ")));
+        }
         out.push_str("</details>\n");
     }
 }

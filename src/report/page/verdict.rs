@@ -138,9 +138,11 @@ fn facts(study: &Study) -> Vec<(&'static str, Vec<String>)> {
         })
     };
     let machine = |run: &Run| run.environment.as_ref().map_or("unknown".into(), |known| known.machine.to_string());
+    let mut references = solver("reference", |run| run.config.reference.clone());
+    references.extend(study.distinct(|run| run.screening.further_references.clone()).concat());
     let mut facts = vec![
         ("target", solver("target", |run| run.config.target.clone())),
-        ("reference", solver("reference", |run| run.config.reference.clone())),
+        ("reference", references),
         ("instrumented", solver("instrumented", |run| run.config.instrumented.clone().unwrap_or("none".into()))),
         ("variants", study.distinct(|run| run.config.variant.name().to_owned())),
         ("search limit", study.distinct(limits)),

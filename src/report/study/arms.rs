@@ -121,7 +121,9 @@ impl Study {
             let first = names.next().unwrap_or(role);
             if names.all(|name| name == first) { first } else { role }
         };
-        (one(|run| &run.config.target, "target"), one(|run| &run.config.reference, "reference"))
+        let has_several = self.runs().any(|run| !run.screening.further_references.is_empty());
+        let reference = if has_several { "references" } else { one(|run| &run.config.reference, "reference") };
+        (one(|run| &run.config.target, "target"), reference)
     }
 
     /// All different values that runs have, in ascending order.

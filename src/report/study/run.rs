@@ -186,13 +186,11 @@ impl Run {
         if !self.is_measured() {
             let rows = self.members.iter().filter_map(|id| self.evaluation(*id));
             let member = |row: &EvaluationRow| {
-                // The ladder's limit of work may end its last step early.
-                let is_last_step = self.screening.ladder.is_some()
-                    && row.target_result == Answer::Timeout.name()
-                    && is_solved_as_recorded(&row.reference_result);
+                // The ladder stops a run early by its limit of work, or where no reference answers.
+                let is_stopped = self.screening.ladder.is_some() && row.target_result == Answer::Timeout.name();
                 Member::of_search(
                     row,
-                    self.limit_seconds().min(if is_last_step { row.target_seconds } else { f64::INFINITY }),
+                    self.limit_seconds().min(if is_stopped { row.target_seconds } else { f64::INFINITY }),
                 )
             };
             return rows.map(member).collect();
