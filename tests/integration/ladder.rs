@@ -98,7 +98,7 @@ fn the_default_search_screens_records_work_and_is_replayed_and_resumed() {
     told(folder, &format!("fuzz --resume run {alone} --generations 4"));
     let rows = rows(&folder.join("run"));
     assert_eq!(rows[..before.len()], before);
-    assert!((4 * 11..=4 * 12).contains(&rows.iter().filter(|row| row["operator"] == "small").count()));
+    assert_eq!(rows.iter().filter(|row| row["operator"] == "small").count(), 4 * 2);
     let is_skipped = |row: &Row| row["reference_result"] == "skipped";
     assert!(rows.iter().filter(|row| is_skipped(row)).count() > rows.len() / 4);
     assert!(!rows.iter().any(|row| is_skipped(row) && (row["generation"] == "0" || row["target_result"] == "timeout")));

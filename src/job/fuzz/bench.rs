@@ -103,6 +103,15 @@ impl Bench {
         Rungs::calibrated(solvers, &scripts, self.evaluator.limit, interrupt)
     }
 
+    /// How many small scripts a generation has beside its `population`. Z3 takes three times as long for one as cvc5, and answers
+    /// most of those that seem slow. This is not calibrated, because which scripts a seed gives must not depend on a clock.
+    pub(super) fn small_slots(&self, population: u32) -> u32 {
+        match self.target.family() {
+            "z3seq" | "z3str3" => population.div_ceil(4),
+            _ => population.saturating_mul(3) / 2,
+        }
+    }
+
     /// Lets it evaluate by a ladder with these limits, if there are any.
     pub(super) fn with_ladder(self, rungs: Option<Rungs>, interrupt: &Interrupt) -> Self {
         if rungs.is_some() {

@@ -125,8 +125,7 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     let bench = Bench::new(roles, &config, jobs)?;
     let ladder = has_ladder.then(|| bench.calibrated(interrupt)).transpose()?;
     let bench = bench.with_ladder(ladder, interrupt);
-    // Not calibrated: which scripts a seed gives must not depend on a clock.
-    let small_slots = if has_ladder { config.population.saturating_mul(3) / 2 } else { 0 };
+    let small_slots = if has_ladder { bench.small_slots(config.population) } else { 0 };
     let directory = RunDirectory::create(out)?;
     for note in &notes {
         console.say(note);
