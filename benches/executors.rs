@@ -24,6 +24,8 @@ const TRIVIAL_RUNS: usize = 100;
 const SLOW: Duration = Duration::from_millis(30);
 /// Where only one executor is slow, both get so many times as long: a script near the limit is no disagreement.
 const MARGIN: u32 = 2;
+/// One script in so many also runs in two new processes, which shows the noise of the clock.
+const CONTROL: usize = 5;
 
 fn main() -> anyhow::Result<()> {
     let mut words = std::env::args().skip(1).filter(|word| !word.starts_with("--"));
@@ -32,9 +34,9 @@ fn main() -> anyhow::Result<()> {
     let cache = Cache::locate()?;
     let profiles = known_profiles(None, &cache)?;
     println!(
-        "| solver | trivial, process | forked | ratio | scripts | opposite | other result | alike at the limit | with margin |"
+        "| solver | trivial, process | forked | ratio | scripts | opposite | other result | alike at the limit | with margin | two processes |"
     );
-    println!("| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
+    println!("| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
     for name in if named.is_empty() { SOLVERS.map(str::to_owned).into() } else { named } {
         match find(&name.parse()?, &profiles, &cache) {
             Ok(solver) => compare(&solver, count)?,
@@ -51,19 +53,23 @@ fn compare(plain: &Solver, count: u32) -> anyhow::Result<()> {
     let starts = trivial(both)?;
     let logic = if plain.profile.self_test == SelfTest::Strings { "QF_S" } else { "QF_BV" };
     let swarm = Swarm::new(&shared_fragment(plain, plain, logic)?, 1);
-    let of = |number| Pair::of(&swarm.generate(&mut rng_for(1, 0, number)), both, starts);
+    let script = |number| swarm.generate(&mut rng_for(1, 0, number));
+    let twice = |number| Pair::of(&script(number), [plain; 2], [starts[0]; 2]);
+    let controls: Vec<Pair> = (0..count).into_par_iter().step_by(CONTROL).map(twice).collect::<anyhow::Result<_>>()?;
+    let of = |number| Pair::of(&script(number), both, starts);
     let pairs: Vec<Pair> = (0..count).into_par_iter().map(of).collect::<anyhow::Result<_>>()?;
     let number = |is: fn(&Pair) -> bool| pairs.iter().filter(|pair| is(pair)).count();
     let percent = |is| 100.0 * number(is) as f64 / f64::from(count);
     let [process, forked] = starts.map(|start| start.as_secs_f64() * 1e3);
     println!(
-        "| {} | {process:.1} ms | {forked:.1} ms | {:.2} | {count} | {} | {} | {:.2} % | {:.2} % |",
+        "| {} | {process:.1} ms | {forked:.1} ms | {:.2} | {count} | {} | {} | {:.2} % | {:.2} % | {:.2} % |",
         plain.label(),
         forked / process,
         number(|pair| pair.opposite),
         number(|pair| pair.other_result),
         percent(|pair| pair.alike),
         percent(|pair| pair.alike_with_margin),
+        100.0 * controls.iter().filter(|pair| pair.alike).count() as f64 / controls.len() as f64,
     );
     Ok(())
 }

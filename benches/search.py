@@ -92,7 +92,7 @@ class Bench:
             shutil.copy(found / "instance.smt2", folder / f"{found.name}.smt2")
         if not any(folder.iterdir()):
             return []
-        run(self.release, "matrix", folder, "--solver", target, "--limit", "1s", "--out", out / "matrix")
+        run(self.release, "matrix", folder, "--solver", target, "--limit", "1s", "--jobs", 2, "--out", out / "matrix")
         with (out / "matrix/matrix.csv").open() as verdicts:
             return [folder / f"{line[0]}.smt2" for line in csv.reader(verdicts) if line[2] in ("timeout", "memout")]
 
