@@ -10,7 +10,9 @@ mod batch;
 mod breeding;
 mod cell;
 mod clock;
-mod confirmation;
+mod candidates;
+mod examination;
+mod released;
 mod error;
 mod learning;
 mod migration;
@@ -30,16 +32,18 @@ mod workers;
 
 use std::time::Duration;
 
+pub use candidates::Confirmable;
 pub use clock::own_cpu_seconds;
-pub use confirmation::{Confirm, Confirmable, grace};
 pub use error::CampaignError;
-pub use learning::{Learn, Learned};
+pub use examination::grace;
 pub(crate) use migration::migrate;
 pub use monitor::{Doing, Monitor, Progress, Quiet};
+pub use released::{Confirm, Learn, Learned};
 pub use result::Report;
 pub use statistics::hypervolume_of;
 
 use crate::config::Config;
+use crate::defects::{Examine, Store};
 use crate::evaluate::individual::Observation;
 use crate::evaluate::{Evaluate, EvaluateError};
 use crate::generator::{Generator, Grammar};
@@ -185,6 +189,9 @@ pub struct Campaign<'a> {
     shown: Progress,
     /// The evaluations with a run of the reference since its answers were last checked.
     asked_of_reference: Vec<Observation>,
+    examiner: Option<&'a dyn Examine>,
+    /// The defect store, once it was needed.
+    store: Option<Store>,
 }
 
 impl<'a> Campaign<'a> {
@@ -193,8 +200,20 @@ impl<'a> Campaign<'a> {
         let clock = Clock::after(recorder.spent());
         let afterwards = Duration::try_from_secs_f64(recorder.afterwards().1).unwrap_or_default();
         let state = State::knowing(&setup, recorder.screening());
-        let (ahead, shown, asked_of_reference) = Default::default();
-        Campaign { setup, recorder, clock, afterwards, state, replayed: None, ahead, shown, asked_of_reference }
+        let (ahead, shown, asked_of_reference, examiner, store) = Default::default();
+        Campaign {
+            setup,
+            recorder,
+            clock,
+            afterwards,
+            state,
+            replayed: None,
+            ahead,
+            shown,
+            asked_of_reference,
+            examiner,
+            store,
+        }
     }
 
     /// An earlier run, from its checkpoint if there is one that fits the record, else from the beginning on recorded
@@ -244,7 +263,7 @@ impl<'a> Campaign<'a> {
             Err(error @ CampaignError::Evaluate(_)) => return self.give_up(error),
             searched => searched?,
         };
-        self.confirm_candidates(Some(reason))?;
+        self.examine(Some(reason))?;
         if let Source::Replay(log) = self.setup.source {
             self.recorder.adopt_confirmations(&log.root())?;
         }
@@ -257,7 +276,8 @@ impl<'a> Campaign<'a> {
             if let Some(reason) = self.reason_to_stop() {
                 return Ok(reason);
             }
-            self.learn()?;
+            self.recall()?;
+            self.examine(None)?;
             let individuals = self.ask()?;
             if individuals.is_empty() {
                 return Ok(StopReason::Exhausted);
@@ -271,7 +291,6 @@ impl<'a> Campaign<'a> {
             if let Some(reason) = interrupted.or(answers?).or(cut_short) {
                 return Ok(reason);
             }
-            self.confirm_candidates(None)?;
         }
     }
 

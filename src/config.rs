@@ -228,6 +228,11 @@ const CONFIRM_FACTOR: u32 = 4;
 const CONFIRM_SHARE: f64 = 0.25;
 
 impl Config {
+    /// The patterns that are known beforehand. Their texts were checked when the run began.
+    pub(crate) fn known_patterns(&self) -> Vec<crate::known::Pattern> {
+        self.known.iter().flat_map(|text| crate::known::read(text, "known").unwrap_or_default()).collect()
+    }
+
     /// Fills what the settings leave open with the defaults, and checks ranges.
     ///
     /// # Errors

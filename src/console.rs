@@ -196,16 +196,20 @@ impl Monitor for Console {
 
     fn confirmation(&self, number: u32, verdict: Option<&str>) {
         self.standing.lock().confirming = verdict.is_none().then_some((number, 0, None));
-        if let Some(verdict) = verdict {
+        if let Some(verdict) = verdict.filter(|text| !text.is_empty()) {
             self.say(&format!("candidate {number:03}: {verdict}"));
         }
     }
 
     fn learning(&self, number: u32, result: Option<&str>) {
         self.standing.lock().learning = result.is_none().then_some(number);
-        if let Some(result) = result {
-            self.say(&format!("learned of candidate {number:03}: {result}"));
+        if let Some(result) = result.filter(|text| !text.is_empty()) {
+            self.say(&format!("candidate {number:03}: {result}"));
         }
+    }
+
+    fn standing(&self, progress: &Progress) {
+        self.standing.lock().progress = Some((*progress, Instant::now()));
     }
 
     fn defect(&self, assertion: &str) {

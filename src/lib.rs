@@ -24,11 +24,12 @@ pub mod reduce; // a large script → a small one that keeps a property
 pub mod known; // known defects: where they occur in a script, and the script without them
 pub mod matrix; // the same instances on many solvers
 pub mod explain; // why a defect is slow: where the time goes, and how it grows
-pub mod triage; // many slow instances → few defects, the worst first
+pub mod triage; // what the reports on defects say, and their order
 pub mod hunt; // wrong answers: instances made of seeds, who is wrong about them, each defect once
 pub mod search; // NSGA-II and the single-objective baseline; pure
 pub mod config; // everything that decides a run
 pub mod record; // the run directory
+mod defects; // the defect store: slow scripts → one defect per cause
 pub mod campaign; // the loop: ask → evaluate → tell → record
 pub mod status; // where runs and hunts stand, also while they go on
 pub mod experiment; // many runs: specs, execution, statistics, tables

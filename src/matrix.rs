@@ -7,7 +7,7 @@ mod table;
 use std::time::Duration;
 
 use rayon::prelude::*;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::evaluate::individual::Timed;
 use crate::evaluate::runtime::ran_out;
@@ -20,7 +20,7 @@ use crate::solver::answer::Answer;
 use crate::solver::process::Interrupt;
 
 /// What makes a solver bad on an instance.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Measure {
     /// That it comes to no answer, in time or at all.
@@ -30,7 +30,7 @@ pub enum Measure {
 }
 
 /// What one solver makes of one instance.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
     /// `sat` or `unsat` within the limit.
@@ -73,10 +73,11 @@ impl Verdict {
 pub const INTERNAL_ERROR: &str = "internal-error";
 
 /// One run.
-#[derive(Clone, PartialEq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Cell {
     /// The answer's name, as in `evaluations.csv`; [`INTERNAL_ERROR`] if this program itself failed.
-    pub result: &'static str,
+    #[serde(deserialize_with = "crate::smtlib::symbol::interned")]
+    pub result: &'static std::primitive::str,
     /// The solver's message, where the answer has one.
     pub detail: String,
     /// CPU seconds.
@@ -112,7 +113,7 @@ impl Cell {
 }
 
 /// One instance on all solvers.
-#[derive(Clone, PartialEq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Row {
     /// The instance's name.
     pub instance: String,
@@ -142,7 +143,7 @@ pub struct Subject {
 }
 
 /// Instances against solvers.
-#[derive(Clone, PartialEq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Matrix {
     /// What makes a solver bad on an instance.
     pub measure: Measure,
@@ -153,13 +154,13 @@ pub struct Matrix {
     /// One row for each instance.
     pub rows: Vec<Row>,
     /// What was to be run, and is no script.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub left_out: Vec<LeftOut>,
     /// How many instances not all solvers were run on, because the user interrupted.
-    #[serde(skip_serializing_if = "is_zero")]
+    #[serde(default, skip_serializing_if = "is_zero")]
     pub unfinished: usize,
     /// On how many runs this program itself failed.
-    #[serde(skip_serializing_if = "is_zero")]
+    #[serde(default, skip_serializing_if = "is_zero")]
     pub internal_errors: usize,
 }
 
@@ -169,7 +170,7 @@ fn is_zero(count: &usize) -> bool {
 }
 
 /// An instance that cannot be run.
-#[derive(Clone, PartialEq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct LeftOut {
     /// The instance's name.
     pub instance: String,

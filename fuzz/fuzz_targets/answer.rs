@@ -36,6 +36,7 @@ fuzz_target!(|bytes: &[u8]| {
         drop(check_sat_answers(&run));
     }
     let output = String::from_utf8_lossy(stdout);
+    assert!(mulstringfuzz::explain::statistics(&output).len() <= output.len());
     if let Some(version) = Version::find_in(&output) {
         assert_eq!(version.to_string().parse(), Ok(version));
     }

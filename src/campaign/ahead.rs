@@ -44,7 +44,7 @@ impl Campaign<'_> {
         let left = left.map_or(u64::MAX, |left| left.div_ceil(config.population.into()));
         let last = (now + left.min(depth.min(MOST_GENERATIONS).into()) as u32)
             .min(config.stop.generations.unwrap_or(u32::MAX));
-        let patterns = self.state.knowledge.patterns.len();
+        let patterns = self.state.knowledge.size();
         let is_current = std::mem::replace(&mut self.ahead.patterns, patterns) == patterns;
         self.ahead.generations.retain(|(generation, _)| is_current && *generation > now);
         for generation in self.ahead.generations.back().map_or(now, |(generation, _)| *generation) + 1..=last {

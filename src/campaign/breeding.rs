@@ -21,6 +21,8 @@ const SELECTION_SLOT: u32 = u32::MAX;
 const NEUTRALISE: &str = "neutralise";
 /// The operator of a script of the smallest-first source.
 const SMALL: &str = "small";
+/// The operator of a script that aims at a lost rewrite.
+const PROBE: &str = "probe";
 /// How many fresh scripts a slot tries before it stays empty.
 const FRESH_ATTEMPTS: usize = 64;
 
@@ -37,7 +39,7 @@ struct Newborn {
 /// The next generation: nobody that the run has seen, each with its own number, in slot order.
 pub(super) fn generation(setup: &Setup<'_>, state: &State) -> Vec<Arc<Individual>> {
     let number = state.next_generation();
-    let newborn = if number == 0 {
+    let mut newborn = if number == 0 {
         initial(setup, state)
     } else {
         match setup.config.variant.strategy() {
@@ -47,6 +49,15 @@ pub(super) fn generation(setup: &Setup<'_>, state: &State) -> Vec<Arc<Individual
             Strategy::SingleObjective => mutated(setup, state, number),
         }
     };
+    let first_free = setup.config.population + state.small.as_ref().map_or(0, |(slots, _)| *slots);
+    for (slot, script) in (first_free..).zip(&state.knowledge.probes) {
+        let fingerprint = canonical_hash(script);
+        let is_new = !state.seen.contains(&fingerprint) && newborn.iter().all(|other| other.fingerprint != fingerprint);
+        if is_new && setup.fragment.admits(script).is_ok() {
+            let (origin, operator, parents) = (Origin::Generated, PROBE.to_owned(), Vec::new());
+            newborn.push(Newborn { slot, script: script.clone(), fingerprint, origin, operator, parents });
+        }
+    }
     individuals(newborn, setup, state, number)
 }
 
@@ -76,7 +87,7 @@ fn individuals(newborn: Vec<Newborn>, setup: &Setup<'_>, state: &State, number: 
 
 /// The newborns as they are evaluated: nearly all without what is known. One that is like another then stays out.
 fn without_what_is_known(newborn: Vec<Newborn>, setup: &Setup<'_>, state: &State, generation: u32) -> Vec<Newborn> {
-    if state.knowledge.patterns.is_empty() {
+    if state.knowledge.size() == 0 {
         return newborn;
     }
     let mut kept: Vec<Newborn> = Vec::with_capacity(newborn.len());

@@ -1,145 +1,64 @@
-//! Known defects: learned between generations, and from then on kept out of nearly all that is bred.
+//! What the search keeps away from: the patterns and the operators of causes that the defect store has.
 //!
-//! What is known before a generation decides what is bred in it, so each lesson is recorded with that generation, and taken
-//! from the record when the run is resumed or replayed.
+//! Patterns and the time that learning took decide what is selected, so each goes into `known.jsonl` with its generation, and is
+//! taken from there when the run is resumed or replayed. Operators decide only what is bred, which is recorded anyway.
 
-mod waiting;
-
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::{Campaign, CampaignError, Setup, Source};
-use crate::known::{self, Numbers, Pattern, PatternError, Trial, neutralised};
+use crate::defects::{Examine, Operators, Store, probes, without_cause};
+use crate::known::{self, Numbers, Pattern, PatternError, neutralised};
 use crate::oracle::OracleError;
 use crate::random::{chance, rng_for};
-use crate::record::format::DefectState;
-use crate::record::{Findings, Lesson, NOT_SLOW, read_lessons};
-use crate::smtlib::dialect::Dialect;
-use crate::smtlib::parser::{self, ParseOptions};
-use crate::smtlib::printer::{self, PrintOptions};
+use crate::record::{Lesson, read_lessons};
 use crate::smtlib::script::Script;
-use crate::solver::process::Interrupt;
-use crate::triage::cluster::shape;
-use waiting::Waiting;
 
 /// How likely a known pattern is taken out of a newborn: some are left, for defects that need it beside something else.
 const TAKEN_OUT: f64 = 0.9;
 /// How likely what only resembles a known pattern is taken out, too, where known patterns are: it differs in literals, widths
 /// or other indices, and is most often the same defect.
 const RESEMBLANCES: f64 = 0.5;
-/// Learning takes at most this part of what the search pays for, lessons included: a candidate in which nothing known occurs is
-/// nearly always a defect that nobody knows, and more of them are found than can be learned from.
-const SHARE: f64 = 0.5;
+/// Time without a new witness gets a line when it reaches this share of all, so that a night has hundreds of such lines at most.
+const WORTH_A_LINE: f64 = 0.02;
 /// Makes the choice of what is taken out independent of what else is drawn for a slot.
 const STREAM: u64 = 0x6b6e_6f77_6e00;
-
-/// What was found out of a candidate.
-#[derive(Clone, Debug, Default)]
-pub struct Learned {
-    /// The reduced script; none if the candidate is not slow.
-    pub core: Option<Script>,
-    /// Whether the reduction was stopped before its end. Without a reduced script: whether it stays open that a candidate of the
-    /// ladder is slow, because the target did not answer it.
-    pub unfinished: bool,
-    /// The reduced script with wider bit-vectors, if its confirmation needs that.
-    pub widened: Option<Script>,
-    /// Its pattern, and how that did on fresh scripts; none if none proved itself.
-    pub trial: Option<Trial>,
-    /// CPU seconds of solvers that it took.
-    pub solver_seconds: f64,
-}
-
-/// Finds out what makes candidates slow.
-pub trait Learn: Sync {
-    /// The core and the pattern of a script in which none of `known` occurs; the pattern gets this name.
-    ///
-    /// # Errors
-    /// [`OracleError`] if a solver could not be run; [`OracleError::Interrupted`] if it was stopped before its end.
-    fn learn(
-        &self,
-        script: &Script,
-        name: &str,
-        known: &[Pattern],
-        interrupt: &Interrupt,
-    ) -> Result<Learned, OracleError>;
-}
-
-/// A distinct defect.
-#[derive(Clone, Debug)]
-struct Distinct {
-    /// The reduced script of the individual that it was learned of last.
-    core: Script,
-    /// Its operators, apart from connectives.
-    operators: BTreeSet<&'static str>,
-    /// All individuals that it was learned of.
-    ids: Vec<u32>,
-}
 
 /// What a run knows of defects.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Knowledge {
     /// All patterns, those that were known beforehand first.
     pub(super) patterns: Vec<Pattern>,
-    /// The individuals of which something was, or could not be, learned.
-    studied: BTreeSet<u32>,
-    /// The distinct defects: no two have cores of one shape, and in no core occurs what was learned of a later one, which explains
-    /// it too.
-    distinct: Vec<Distinct>,
+    pub(super) avoided: Vec<Operators>,
+    /// Further scripts for the next generation.
+    pub(super) probes: Vec<Script>,
     /// CPU seconds of all lessons.
-    seconds: f64,
-    /// Candidates in which a known pattern occurs, by number.
-    explained: BTreeSet<u32>,
-    /// The scripts of candidates in which none occurs, as far as anybody looked, by number.
-    unexplained: BTreeMap<u32, Waiting>,
+    pub(super) seconds: f64,
     /// All lessons of the run that is replayed; none before they were read.
     replayed: Option<Vec<Lesson>>,
 }
 
 impl Knowledge {
-    /// What is known beforehand. The texts were read when the run began.
-    pub(super) fn beforehand(known: &[String]) -> Self {
-        let read = |text: &String| known::read(text, "known").unwrap_or_default();
-        Knowledge { patterns: known.iter().flat_map(read).collect(), ..Knowledge::default() }
+    pub(super) fn beforehand(patterns: Vec<Pattern>) -> Self {
+        Knowledge { patterns, ..Knowledge::default() }
     }
 
     /// Takes a lesson in.
-    pub(super) fn learn(&mut self, lesson: &Lesson, dialect: Dialect) -> Result<(), PatternError> {
-        let learned = match &lesson.pattern {
-            Some(text) => known::read(text, "known.jsonl")?,
-            None => Vec::new(),
-        };
-        if let Some(core) = &lesson.core {
-            let core = parser::parse(core, "known.jsonl", &ParseOptions { dialect: Some(dialect) })?;
-            let same = |other: &mut Distinct| {
-                shape(&other.core) == shape(&core) || learned.iter().any(|pattern| pattern.occurs(&other.core))
-            };
-            let mut ids: Vec<u32> = self.distinct.extract_if(.., same).flat_map(|other| other.ids).collect();
-            ids.push(lesson.id);
-            self.distinct.push(Distinct { operators: core.telling_operators(), core, ids });
+    pub(super) fn learn(&mut self, lesson: &Lesson) -> Result<(), PatternError> {
+        if let Some(text) = &lesson.pattern {
+            self.patterns.extend(known::read(text, "known.jsonl")?);
         }
-        self.patterns.extend(learned);
-        self.studied.insert(lesson.id);
         self.seconds += lesson.solver_seconds;
         Ok(())
     }
 
-    /// The individuals that each distinct defect was learned of.
-    pub(super) fn distinct(&self) -> impl Iterator<Item = &[u32]> {
-        self.distinct.iter().map(|each| &each.ids[..])
+    /// How many patterns and causes are kept out.
+    pub(super) fn size(&self) -> usize {
+        self.patterns.len() + self.avoided.len()
     }
 
     /// Whether a known pattern occurs in a script.
     pub(super) fn occurs_in(&self, script: &Script) -> bool {
         self.patterns.iter().any(|pattern| pattern.occurs(script))
-    }
-
-    /// Whether a known pattern occurs in the candidate of this number, as far as anybody looked.
-    pub(super) fn explains(&self, number: u32) -> bool {
-        self.explained.contains(&number)
-    }
-
-    /// In how many candidates a known pattern occurs, as far as anybody looked.
-    pub(super) fn explained(&self) -> usize {
-        self.explained.len()
     }
 
     /// A newborn as it is bred: without what is known, nearly always; `None` if it stays as it is.
@@ -149,15 +68,17 @@ impl Knowledge {
             return None;
         }
         let numbers = if chance(&mut rng, RESEMBLANCES) { Numbers::Any } else { Numbers::Same };
-        let (without, _) = neutralised(script, &self.patterns, numbers)?;
+        let without = neutralised(script, &self.patterns, numbers).map(|(without, _)| without);
+        // The user's seeds are run with all their operators.
+        let avoided = if generation == 0 { &[] } else { &self.avoided[..] };
+        let without = without_cause(without.as_ref().unwrap_or(script), avoided).or(without)?;
         setup.fragment.admits(&without).is_ok().then_some(without)
     }
 }
 
 impl Campaign<'_> {
-    /// Takes in what was learned before the next generation, and learns: again and again the pattern of the simplest candidate in
-    /// which nothing known occurs.
-    pub(super) fn learn(&mut self) -> Result<(), CampaignError> {
+    /// Takes in what the record says was learned before the next generation.
+    pub(super) fn recall(&mut self) -> Result<(), CampaignError> {
         let next = self.state.next_generation();
         if !self.setup.config.learn || next == 0 {
             return Ok(());
@@ -167,74 +88,63 @@ impl Campaign<'_> {
         }
         let recorded = self.state.knowledge.replayed.as_deref().unwrap_or_else(|| self.recorder.lessons());
         let recorded: Vec<Lesson> = recorded.iter().filter(|lesson| lesson.generation == next).cloned().collect();
-        for lesson in &recorded {
-            self.take_in(lesson)?;
-        }
-        let Source::Solvers { learn: Some(learn), .. } = self.setup.source else { return Ok(()) };
-        // A generation that is recorded, if only a part of it, was bred without anything else.
-        let is_bred = self.is_next_begun();
-        while !is_bred && self.may_learn() {
-            let Some(candidate) = self.unexplained()? else { break };
-            if !self.learn_from(learn, candidate)? {
-                break;
+        recorded.iter().try_for_each(|lesson| self.take_in(lesson))
+    }
+
+    /// Lets the next generation aim at the rewrites in which target and reference differ. The paper's variants do not.
+    pub(super) fn aim(&mut self, store: &mut Store, examiner: &dyn Examine) -> Result<(), CampaignError> {
+        let (setup, generation) = (self.setup, self.state.next_generation());
+        if generation > 0 && self.recorder.screening().ladder.is_some() {
+            let searched = self.state.totals.charged_seconds - self.state.knowledge.seconds;
+            let rng = &mut rng_for(setup.config.seed ^ STREAM, generation, u32::MAX);
+            match probes((store, searched), examiner, (&|rng| setup.fresh.generate(rng), rng), setup.interrupt) {
+                Err(OracleError::Interrupted) => {}
+                probes => self.state.knowledge.probes = probes?,
             }
         }
         Ok(())
     }
 
-    /// Learns from one candidate: its number, that of the individual, and its script. False if it was stopped before its end.
-    fn learn_from(
-        &mut self,
-        learn: &dyn Learn,
-        (number, id, script): (u32, u32, Script),
-    ) -> Result<bool, CampaignError> {
-        let next = self.state.next_generation();
-        // After a power cut, a lesson stands only with the generations before it.
-        self.recorder.sync()?;
-        self.setup.monitor.learning(number, None);
-        let deadline = self.clock.deadline(self.search_budget());
-        let (setup, known) = (self.setup, &self.state.knowledge.patterns);
-        let name = format!("individual-{id}");
-        let learned = setup.interrupt.until(deadline, |halt| learn.learn(&script, &name, known, halt));
-        let Learned { core, unfinished, widened, trial, solver_seconds } = match learned {
-            Ok(learned) => learned,
-            // There was no time for all of it; a run that is resumed tries again.
-            Err(OracleError::Interrupted) => {
-                self.setup.monitor.learning(number, Some("stopped before its end"));
-                return Ok(false);
+    /// Records the store's new witnesses and patterns, and the time that they took.
+    pub(super) fn learn_from(&mut self, store: &Store) -> Result<(), CampaignError> {
+        self.state.knowledge.avoided = store.avoided();
+        let generation = self.state.next_generation();
+        if generation == 0 {
+            return Ok(());
+        }
+        let recorded = self.recorder.lessons().iter().filter(|lesson| lesson.core.is_some());
+        let mut recorded: BTreeSet<_> = recorded.map(|lesson| (lesson.id, lesson.pattern.clone())).collect();
+        let (mut lessons, mut last) = (Vec::new(), 0);
+        for entry in store.entries() {
+            let Some((id, _)) = entry.found.individual else { continue };
+            let learned = entry.pattern.as_ref().map(|(learned, _)| learned);
+            let pattern = learned.map(|learned| learned.text.clone());
+            last = id;
+            if let Some(reduced) = entry.reduced.as_ref().filter(|_| recorded.insert((id, pattern.clone()))) {
+                let text = |script| store.setting().text(script);
+                let (slow, tried) = learned.map_or((0, 0), |learned| (learned.slow, learned.tried));
+                let (core, widened) = (Some(text(entry.script())), reduced.widened.as_ref().map(|it| text(&it.0)));
+                let unfinished = reduced.unfinished;
+                lessons.push(Lesson {
+                    generation,
+                    id,
+                    core,
+                    unfinished,
+                    widened,
+                    pattern,
+                    slow,
+                    tried,
+                    solver_seconds: 0.0,
+                });
             }
-            Err(error) => return Err(error.into()),
-        };
-        let told = match (&core, &trial) {
-            (_, Some(Trial { pattern, slow, tried })) => format!("slow on {slow} of {tried} fresh scripts: {pattern}"),
-            (Some(_), None) => "no pattern is slow on half of the fresh scripts with it".to_owned(),
-            (None, None) => "not slow when it is looked at again".to_owned(),
-        };
-        self.setup.monitor.learning(number, Some(&told));
-        let text =
-            |script: &Script| printer::print(script, setup.dialect, &PrintOptions::default()).unwrap_or_default();
-        let lesson = Lesson {
-            generation: next,
-            id,
-            core: core.as_ref().map(text),
-            unfinished,
-            widened: widened.as_ref().map(text),
-            pattern: trial.as_ref().map(|trial| known::write(&[&trial.pattern])),
-            slow: trial.as_ref().map_or(0, |trial| trial.slow),
-            tried: trial.as_ref().map_or(0, |trial| trial.tried),
-            solver_seconds,
-        };
-        let is_untried = || self.recorder.defects().all().any(|each| each.number == number && each.reason.is_empty());
-        if core.is_none() && !unfinished && self.recorder.screening().ladder.is_some() && is_untried() {
-            self.recorder.conclude(number, DefectState::Refuted, NOT_SLOW.to_owned(), &[], Findings::default())?;
         }
-        let before = self.state.knowledge.distinct.len();
-        self.take_in(&lesson)?;
-        // One that joins an earlier defect is not new.
-        if let Some(core) = lesson.core.as_deref().filter(|_| self.state.knowledge.distinct.len() > before) {
-            self.setup.monitor.defect(printer::first_assertion(core));
+        let solver_seconds = (store.learning_seconds() - self.state.knowledge.seconds).max(0.0);
+        if let Some(first) = lessons.first_mut() {
+            first.solver_seconds = solver_seconds;
+        } else if solver_seconds > WORTH_A_LINE * store.learning_seconds() {
+            lessons.push(Lesson { generation, id: last, solver_seconds, ..Lesson::default() });
         }
-        Ok(true)
+        lessons.iter().try_for_each(|lesson| self.take_in(lesson))
     }
 
     /// How many defects have a pattern that the run has learned.
@@ -245,93 +155,10 @@ impl Campaign<'_> {
     pub(super) fn take_in(&mut self, lesson: &Lesson) -> Result<(), CampaignError> {
         self.recorder.lesson(lesson)?;
         let knowledge = &mut self.state.knowledge;
-        knowledge.learn(lesson, self.setup.dialect).map_err(|error| CampaignError::Checkpoint(error.to_string()))?;
+        knowledge.learn(lesson).map_err(|error| CampaignError::Checkpoint(error.to_string()))?;
         self.state.totals.solver_seconds += lesson.solver_seconds;
         // A search pays for what it learns.
         self.state.totals.charged_seconds += lesson.solver_seconds;
         Ok(())
-    }
-
-    /// Whether learning has used less than its share so far, and there is time.
-    fn may_learn(&self) -> bool {
-        let spent = self.state.knowledge.seconds;
-        let is_first = self.state.knowledge.studied.is_empty();
-        !self.setup.interrupt.is_set()
-            && !self.clock.is_past(self.search_budget())
-            && !self.has_spent(self.setup.config.stop.solver_budget)
-            && (is_first || spent < SHARE * self.state.totals.charged_seconds)
-    }
-
-    /// The simplest candidate in which nothing known occurs, those last that resemble what is known: its number, that of the individual, and its script.
-    pub(super) fn unexplained(&mut self) -> Result<Option<(u32, u32, Script)>, CampaignError> {
-        let options = ParseOptions { dialect: Some(self.setup.dialect) };
-        let next = self.state.next_generation();
-        let mut scripts = std::mem::take(&mut self.state.knowledge.unexplained);
-        // By the number of the individual: candidates are numbered in the order in which their evaluations ended.
-        let mut found: BTreeMap<(usize, u64, u32), u32> = BTreeMap::new();
-        for record in self.recorder.defects().all() {
-            let Knowledge { studied, explained, .. } = &self.state.knowledge;
-            // A generation that was begun before the run was killed has its candidates already.
-            let is_open = record.generation < next
-                && record.state != DefectState::Refuted
-                && !studied.contains(&record.id)
-                && !explained.contains(&record.number);
-            if !is_open {
-                continue;
-            }
-            let mut waiting = if let Some(waiting) = scripts.remove(&record.number) {
-                waiting
-            } else {
-                let text = self.recorder.defects().instance(record.number)?;
-                let Ok(script) = parser::parse(&text, "instance.smt2", &options) else { continue };
-                Waiting::new(script)
-            };
-            let Some(resemblances) = waiting.resemblances(&self.state.knowledge) else {
-                self.state.knowledge.explained.insert(record.number);
-                continue;
-            };
-            found.insert((resemblances, waiting.complexity, record.id), record.number);
-            self.state.knowledge.unexplained.insert(record.number, waiting);
-        }
-        let Some(((_, _, id), number)) = found.into_iter().next() else { return Ok(None) };
-        Ok(self.state.knowledge.unexplained.get(&number).map(|waiting| (number, id, waiting.script.clone())))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_later_pattern_takes_earlier_cores_in_which_it_occurs_and_equal_shapes_are_one() {
-        let mut knowledge = Knowledge::default();
-        let mut learn = |id, core: &str, pattern: Option<&str>| {
-            let core =
-                Some(format!("(declare-fun a () String)\n(declare-fun b () Int)\n(assert {core})\n(check-sat)\n"));
-            let pattern = pattern.map(str::to_owned);
-            let lesson = Lesson { generation: 1, id, core, pattern, ..Lesson::default() };
-            knowledge.learn(&lesson, Dialect::SmtLib26).expect("a lesson");
-            knowledge.distinct().map(<[u32]>::to_vec).collect::<Vec<_>>()
-        };
-        let narrow = "(define-fun narrow ((s String) (n Int)) Bool (= (str.substr s n 2) \"a\"))";
-        assert_eq!(learn(4, "(= (str.substr a b 2) \"a\")", Some(narrow)), [[4]]);
-        // Nothing was learned of these two, which are one.
-        assert_eq!(learn(5, "(str.prefixof \"a\" (str.from_int b))", None), [[4], [5]]);
-        assert_eq!(learn(6, "(str.prefixof \"bc\" (str.from_int b))", None), [vec![4], vec![5, 6]]);
-        let wide = "(define-fun wide ((s String) (n Int) (m Int)) String (str.substr s (! n :not-literal) m))";
-        assert_eq!(learn(7, "(str.contains (str.substr \"a\" b b) a)", Some(wide)), [[5, 6], [4, 7]]);
-
-        let resemblances = |atom: &str| {
-            let text = format!("(declare-fun a () String)(assert {atom})");
-            let mut waiting = Waiting::new(parser::parse(&text, "test", &ParseOptions::default()).expect("a script"));
-            assert_eq!(waiting.resemblances(&Knowledge::default()), Some(0));
-            let resemblances = waiting.resemblances(&knowledge);
-            assert_eq!(waiting.resemblances(&knowledge), resemblances, "no pattern counts twice");
-            resemblances
-        };
-        assert_eq!(resemblances("(str.prefixof (str.from_int (str.len a)) a)"), Some(1), "a core without a pattern");
-        assert_eq!(resemblances("(str.suffixof (str.from_int (str.len a)) a)"), Some(0));
-        assert_eq!(resemblances("(= (str.substr a 0 3) \"b\")"), Some(1), "a pattern with other literals");
-        assert_eq!(resemblances("(= (str.substr a 0 2) \"a\")"), None);
     }
 }

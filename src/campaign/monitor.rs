@@ -21,13 +21,13 @@ pub struct Progress {
     pub generation: u32,
     /// Evaluations so far.
     pub evaluations: u64,
-    /// Confirmed defects so far; of a run that learns, the distinct ones.
+    /// Confirmed defects so far, one for each cause.
     pub defects: u64,
-    /// Distinct defects so far; none of a run that does not learn which they are.
+    /// The same number; none of a run that does not learn.
     pub distinct: Option<u64>,
     /// Candidates so far that are not refuted, without those defects.
     pub candidates: u64,
-    /// Candidates so far in which a known pattern occurs, as far as anybody looked.
+    /// Those candidates whose cause is known.
     pub explained: u64,
     /// Candidates so far that are refuted.
     pub refuted: u64,
@@ -65,10 +65,12 @@ pub trait Monitor: Sync {
     fn confirmation(&self, number: u32, verdict: Option<&str>);
     /// So many runs of the confirmation have ended, of so many if that is known.
     fn confirmation_run(&self, _ended: u32, _of: Option<u32>) {}
-    /// Something is to be learned of a candidate (`None`), or came out.
+    /// Something is to be learned of a candidate (`None`), or came out; an empty result is not worth a line.
     fn learning(&self, _number: u32, _result: Option<&str>) {}
     /// A defect was found that is not like another; its script begins with this assertion.
     fn defect(&self, _assertion: &str) {}
+    /// The counts have changed between two generations.
+    fn standing(&self, _progress: &Progress) {}
     /// Something that the user has to know.
     fn note(&self, _text: &str) {}
 }

@@ -160,7 +160,7 @@ impl State {
             totals: Totals::default(),
             best_mean_t_score: (f64::NEG_INFINITY, 0),
             similarities: SimilarityCache::default(),
-            knowledge: Knowledge::beforehand(&setup.config.known),
+            knowledge: Knowledge::beforehand(setup.config.known_patterns()),
             // No run has more, and a damaged number would make a generation without end.
             small: Some(screening.small_slots.min(setup.config.population.saturating_mul(2)))
                 .filter(|slots| *slots > 0)

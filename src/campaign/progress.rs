@@ -1,6 +1,5 @@
 //! Where a run stands, for whoever watches it.
 
-use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::{Campaign, Progress};
@@ -12,25 +11,15 @@ impl Campaign<'_> {
     pub(super) fn progress(&self) -> Progress {
         let stop = &self.setup.config.stop;
         let all = self.recorder.defects();
-        let of =
-            |state| all.all().filter(|record| record.state == state).map(|record| record.id).collect::<BTreeSet<_>>();
-        let (confirmed, refuted) = (of(Confirmed), of(Refuted));
-        let distinct = || self.state.knowledge.distinct();
-        let learns = self.setup.config.learn;
-        let defects = if learns {
-            distinct().filter(|ids| ids.iter().any(|id| confirmed.contains(id))).count() as u64
-        } else {
-            all.count(Confirmed)
-        };
-        let still = || distinct().filter(|ids| !ids.iter().all(|id| refuted.contains(id))).count() as u64;
+        let defects = all.count(Confirmed);
         let members = self.state.population.iter().map(|member| member.known.evaluated.t_score);
         let standing = Progress {
             generation: self.state.next_generation(),
             defects,
-            candidates: (all.count(Candidate) + all.count(Confirmed)).saturating_sub(defects),
-            explained: self.state.knowledge.explained() as u64,
+            candidates: all.count(Candidate),
+            explained: all.all().filter(|it| it.state == Candidate && !it.reason.is_empty()).count() as u64,
             refuted: all.count(Refuted),
-            distinct: learns.then(still),
+            distinct: self.setup.config.learn.then_some(defects),
             lines: (!self.setup.lines.line_of_slot.is_empty()).then(|| self.state.archive.covered_lines() as u64),
             front: self.state.population.iter().filter(|member| member.rank == 0).count() as u64,
             best_t_score: members.fold(0.0, f64::max),

@@ -1,6 +1,6 @@
 //! Scripts on which a solver may be wrong, met on the way: one of each structural class is kept for a hunt.
 
-use super::confirmation::class_of;
+use super::candidates::class_of;
 use super::population::Known;
 use super::{Campaign, CampaignError};
 use crate::oracle::suspicion::Suspicion;

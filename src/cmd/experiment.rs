@@ -14,7 +14,7 @@ use std::time::SystemTime;
 use anyhow::Context;
 
 use crate::exit::Status;
-use crate::experiment::{ExperimentFolder, Spec, names};
+use crate::experiment::{ExperimentFolder, names};
 use crate::job::experiment::built_in;
 use crate::solver::process::Interrupt;
 
@@ -86,17 +86,16 @@ fn is_folder(spec: &Path) -> bool {
     spec.is_dir() && (built_in::named(spec).is_none() || spec.join(names::PLAN).is_file())
 }
 
-/// The specification that `spec` means: the user's file, else a built-in one.
-fn specification(spec: &Path) -> anyhow::Result<Spec> {
-    let file = match built_in::named(spec) {
+/// The file of the specification that `spec` means: the user's, else a built-in one.
+fn specification(spec: &Path) -> anyhow::Result<PathBuf> {
+    Ok(match built_in::named(spec) {
         Some(name) if !spec.is_file() => built_in::file(name)?,
         None if !spec.exists() => {
             let (spec, names) = (spec.display(), built_in::names().join(", "));
             anyhow::bail!("cannot read {spec}: there is no such file, and no such built-in experiment ({names})")
         }
         _ => spec.to_owned(),
-    };
-    Ok(Spec::read(&file)?)
+    })
 }
 
 impl Which {

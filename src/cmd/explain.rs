@@ -62,7 +62,7 @@ pub struct ExplainArgs {
     /// A file of further solver profiles
     #[arg(long, value_name = "FILE", help_heading = "Solvers")]
     pub profiles: Option<PathBuf>,
-    /// Write explanation.md, growth.svg and growth.csv to this folder
+    /// Write explanation.md, flamegraph.svg, growth.svg and growth.csv to this folder
     #[arg(long, short, value_name = "DIR", help_heading = "Output")]
     pub out: Option<PathBuf>,
     /// Print the result as JSON instead of Markdown
@@ -94,11 +94,11 @@ impl ExplainArgs {
 /// # Errors
 /// When a file is not a sound script or the target does not take it, a solver is missing, a result cannot be written, or the user interrupts.
 pub fn run(args: &ExplainArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
-    let explanation = job::run(&args.request(), interrupt)?;
-    let printed = if args.json { serde_json::to_string_pretty(&explanation)? + "\n" } else { explanation.markdown() };
+    let explained = job::explained(&args.request(), interrupt)?;
+    let printed = if args.json { explained.json()? } else { explained.markdown(args.out.is_some()) };
     output.write_all(printed.as_bytes()).context("cannot write the result")?;
     if let Some(out) = &args.out {
-        see([job::EXPLANATION, "growth.svg"].map(|name| out.join(name)));
+        see([job::EXPLANATION, crate::explain::FLAME_GRAPH, "growth.svg"].map(|name| out.join(name)));
         let next = Next::on("triage --out triaged", &args.file);
         next.with("--target", [&args.target]).with("--reference", [&args.reference]).tell(args.profiles.as_deref());
     }

@@ -95,7 +95,7 @@ pub struct FuzzArgs {
     /// Start with this script, or with those below this folder; - is standard input
     #[arg(long, short = 'i', value_name = "DIR", help_heading = SEARCH)]
     pub seeds: Option<PathBuf>,
-    /// What is known already: a file of patterns, or an earlier run or triage; may be repeated
+    /// Leave out the causes of an earlier run or triage, a known.jsonl, a file of patterns or a script; may be repeated
     #[arg(long, value_name = "PATH", conflicts_with_all = ["resume", "no_learn"], help_heading = SEARCH)]
     pub known: Vec<PathBuf>,
     /// Do not learn what makes candidates slow. Otherwise the run learns the pattern of each defect once, and leaves it
@@ -239,6 +239,7 @@ impl FuzzArgs {
         let unless = if self.resume.is_some() { Settings::default() } else { settings.unless_told() };
         Ok(Asked {
             settings: settings.or(unless),
+            known: &self.known,
             screening: ScreeningAsked { further_references, ladder: !added.no_ladder },
             profiles: self.profiles.as_deref(),
             jobs: self.jobs().get(),

@@ -28,8 +28,8 @@ const LIMITS: &str = "Limits";
 const LEFT_OUT: &str = "What to leave out";
 const OUTPUT: &str = "Output";
 
-/// Reduce, cluster, confirm and explain slow instances: DIR/triage.md lists the distinct defects, the worst first, and
-/// each has a report to paste into an issue.
+/// Group slow scripts by cause: DIR/triage.md lists one defect for each, the worst first, with the function in which the
+/// solver is stuck and a report to paste into an issue.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct TriageArgs {
@@ -64,15 +64,13 @@ pub struct TriageArgs {
     /// Instances to reduce at once
     #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = LIMITS)]
     pub jobs: NonZeroUsize,
-    /// What is known already: a file of patterns, or an earlier triage or run; may be repeated. Instances that are slow
-    /// for nothing else are left out. Patterns that all inputs got from `fuzz --known` count too
+    /// Leave out the causes of an earlier run or triage, a known.jsonl, a file of patterns or a script; may be repeated
     #[arg(long, value_name = "PATH", help_heading = LEFT_OUT)]
     pub known: Vec<PathBuf>,
-    /// Do not measure where the time goes and how it grows
+    /// Do not count lines with an instrumented build, and do not measure how the time grows
     #[arg(long, help_heading = LEFT_OUT)]
     pub no_explain: bool,
-    /// Where the result goes: a new folder, or that of an earlier triage. Its reductions for the same solvers and limit
-    /// are reused; confirmations and explanations are made again, within the budget
+    /// Where the result goes: a new folder, or that of an earlier triage, which goes on. RUN/triage also updates the run
     #[arg(long, short, value_name = "DIR", help_heading = OUTPUT)]
     pub out: PathBuf,
     /// Exit with code 1 if a defect is confirmed, here or by the run that found it
@@ -112,8 +110,9 @@ impl TriageArgs {
 /// An input that cannot be read, a solver that is missing, or a result that cannot be written.
 pub fn run(args: &TriageArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
     let request = args.request()?;
-    let triage = job::run(&request, interrupt)?;
-    let printed = if args.json { serde_json::to_string_pretty(&triage)? + "\n" } else { triage.markdown() };
+    let list = job::listed(&request, interrupt)?;
+    let printed = if args.json { list.json() + "\n" } else { list.markdown() };
+    let triage = list.triage;
     output.write_all(printed.as_bytes()).context("cannot print the list")?;
     see(job::pages(&triage, &args.out));
     if !triage.defects.is_empty() {

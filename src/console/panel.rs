@@ -116,11 +116,7 @@ fn troubles(progress: &Progress) -> Vec<String> {
 }
 
 fn defects(progress: &Progress) -> Vec<String> {
-    let confirmed = format!("{} confirmed", grouped(progress.defects));
-    match progress.distinct {
-        Some(distinct) => vec![tallied(distinct.max(progress.defects), "distinct defect"), confirmed],
-        None => vec![tallied(progress.defects, "confirmed defect")],
-    }
+    vec![tallied(progress.defects, "confirmed defect")]
 }
 
 fn grouped(count: u64) -> String {
@@ -152,13 +148,7 @@ fn candidates(progress: &Progress, last_find: Option<Duration>) -> Vec<String> {
 fn found(progress: &Progress) -> String {
     let all = progress.defects + progress.candidates;
     let candidates = counted(all as usize, "candidate");
-    match progress.distinct {
-        Some(distinct) => {
-            let distinct = counted(distinct.max(progress.defects) as usize, "distinct defect");
-            format!("{distinct} ({} confirmed) in {candidates}", progress.defects)
-        }
-        None => format!("{} confirmed of {candidates}", counted(progress.defects as usize, "defect")),
-    }
+    format!("{} confirmed of {candidates}", counted(progress.defects as usize, "defect"))
 }
 
 fn coverage(progress: &Progress, growth: Option<(u64, usize)>) -> String {
@@ -260,7 +250,7 @@ mod tests {
         run         z3 against cvc5
         time        2m3s so far, 7m57s left, solvers take 93 % of the CPU time
         evaluated   120 scripts (60/min), generation 3, 17 timeouts, 1 invalid
-        defects     2 distinct defects, 1 confirmed
+        defects     1 confirmed defect
         newest      1m1s ago: (assert (= (str.substr a 0 b) (str.replace (str.++ a a)…
         candidates  6 candidates, 3 known, 1 refuted, the last 21s ago
         coverage    15,000 lines (12 new in the last 10 generations)
@@ -275,7 +265,7 @@ mod tests {
         run         z3 against cvc5
         time        2m3s so far, 7m57s left, solvers take 93 % of the CPU time
         evaluated   120 scripts (60/min), generation 3, 17 timeouts, 1 invalid
-        defects     2 distinct defects, 1 confirmed
+        defects     1 confirmed defect
         newest      1m1s ago: (assert (= (str.substr a 0 b) (str.replace (str.++ a a) "a" (int.to.str (str.len a)))))
         candidates  6 candidates, 3 known, 1 refuted, the last 21s ago
         coverage    15,000 lines (12 new in the last 10 generations)
@@ -339,7 +329,7 @@ mod tests {
         run         z3 against cvc5
         time        100d2s so far, 99d23h59m59s of solver time left
         evaluated   12,345,678 scripts (86/min), generation 123456/999999
-        defects     23,456 distinct defects, 12,345 confirmed
+        defects     12,345 confirmed defects
         newest      99d23h59m59s ago: (assert (assert (assert (assert (assert (assert…
         candidates  259,257 candidates, 123,456 known, 123,456 refuted
         coverage    1,234,567 lines (1,234,567 new in the last 10 generations)
@@ -379,7 +369,7 @@ mod tests {
         insta::assert_snapshot!(plain_line(&shown), @"generation 3, 120 evaluations (60/min), 1 defect confirmed of 5 candidates, best t-score 9.98, 2m so far");
         let learning = Progress { distinct: Some(2), ..progress };
         let line = plain_line(&Shown { progress: learning, ..shown.clone() });
-        assert!(line.contains(", 2 distinct defects (1 confirmed) in 5 candidates, "), "{line}");
+        assert!(line.contains(", 1 defect confirmed of 5 candidates, "), "{line}");
         let by_cpu = Progress { solver_left: Some(Duration::from_secs(90)), ..progress };
         assert!(plain_line(&Shown { progress: by_cpu, ..shown }).ends_with("9.98, 1m30s of solver time left"));
     }

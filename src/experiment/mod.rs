@@ -15,6 +15,7 @@ mod measures;
 mod overview;
 mod plan;
 mod plan_file;
+pub(crate) mod planted;
 pub mod slurm;
 mod spec;
 mod state;

@@ -4,14 +4,14 @@
 //! size (its slope is a polynomial's degree) and against size itself (its slope is the logarithm of an exponential's
 //! base). The form with the smaller residuals is reported; both have two parameters, so no more need be said for either.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use statrs::distribution::{ContinuousCDF, StudentsT};
 
 /// Fewest points that a law is fitted to.
 pub(super) const FEWEST_POINTS: usize = 4;
 
 /// The form of a law.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Form {
     /// Time is proportional to size to the power of the rate.
@@ -21,7 +21,7 @@ pub enum Form {
 }
 
 /// A fitted law.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Fit {
     /// Its form: the one with the smaller residuals.
     pub form: Form,
@@ -49,7 +49,7 @@ impl Fit {
 }
 
 /// What the points say of the target's growth.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum Law {
     /// A law was fitted.

@@ -8,7 +8,7 @@
 use std::time::Duration;
 
 use rayon::prelude::*;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::fit::{Law, fit};
 use super::scaling::{Dimension, Scaled, scaled, without_assertions, without_status};
@@ -41,7 +41,7 @@ pub struct Scaling<'a> {
 }
 
 /// How long one solver took on one size.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Measured {
     /// What it answered, as in tables: `sat`, `timeout`, …
     pub result: String,
@@ -54,7 +54,7 @@ pub struct Measured {
 }
 
 /// One size.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Point {
     /// By what the instance was scaled; 1 is the instance itself.
     pub factor: f64,
@@ -67,7 +67,7 @@ pub struct Point {
 }
 
 /// Growth along one dimension.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Along {
     /// What was scaled.
     pub dimension: Dimension,
@@ -80,7 +80,7 @@ pub struct Along {
 }
 
 /// Growth along every dimension that the instance has.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Growth {
     /// The slow solver's name and version.
     pub target: String,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::names::readable;
 use super::rank::{Profile, Ranking};
@@ -13,7 +13,7 @@ use crate::smtlib::script::Script;
 use crate::solver::process::Interrupt;
 
 /// What one observed run came to.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct RunTotals {
     /// CPU seconds of the instrumented target, which is slower than the plain one.
     pub cpu_seconds: f64,
@@ -22,7 +22,7 @@ pub struct RunTotals {
 }
 
 /// Where the time goes.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Hot {
     /// The instrumented target, with its version.
     pub instrumented: String,

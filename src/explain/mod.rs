@@ -6,22 +6,32 @@
 pub mod growth;
 pub mod markdown;
 
+mod counters;
+pub(crate) mod explainer;
+mod location;
+mod sampler;
+pub(crate) mod stacks;
 mod fit;
 mod hot;
 mod names;
 mod rank;
 mod scaling;
 
+#[doc(hidden)]
+pub use counters::statistics;
 pub use fit::{Fit, Form, Law};
 pub use growth::{Along, Growth, Measured, Point, Scaling};
 pub use hot::{Hot, RunTotals, hot};
+pub(crate) use location::{FLAME_GRAPH, Location, are_versions};
+pub(crate) use names::readable;
 pub use rank::{HotFunction, HotLine, Ranking};
+pub(crate) use sampler::Sampler;
 pub use scaling::{Dimension, Scaled, scaled};
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// What is known of the place of the time.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum WhereTime {
     /// The instrumented target was run.
@@ -34,7 +44,7 @@ pub enum WhereTime {
 }
 
 /// Both answers for one defect.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Explanation {
     /// Where the time goes.
     pub where_time_goes: WhereTime,

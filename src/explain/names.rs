@@ -3,7 +3,7 @@
 use cpp_demangle::{DemangleOptions, Symbol};
 
 /// A function's name without its parameters and result; a name that is not mangled stays as it is.
-pub(super) fn readable(linker_name: &str) -> String {
+pub(crate) fn readable(linker_name: &str) -> String {
     let options = DemangleOptions::new().no_params().no_return_type();
     let name = Symbol::new(linker_name).ok().and_then(|symbol| symbol.demangle_with_options(&options).ok());
     name.unwrap_or_else(|| linker_name.to_owned())

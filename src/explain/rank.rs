@@ -18,7 +18,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::coverage::{LineCounts, LineSlot, SourceFunction};
 
@@ -32,7 +32,7 @@ const GENERIC_FOLDERS: [&str; 2] = ["util", "utils"];
 pub(super) type Profile = BTreeMap<SourceFunction, LineCounts>;
 
 /// A function in the ranking.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct HotFunction {
     /// Its name, without parameters.
     pub name: String,
@@ -51,7 +51,7 @@ pub struct HotFunction {
 }
 
 /// A line in the ranking.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct HotLine {
     /// Its file.
     pub file: String,
@@ -70,7 +70,7 @@ pub struct HotLine {
 }
 
 /// The hottest functions and lines, by growth.
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Ranking {
     /// The ten functions that grew most, without generic ones.
     pub functions: Vec<HotFunction>,

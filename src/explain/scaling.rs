@@ -8,7 +8,7 @@ mod widths;
 #[cfg(test)]
 mod tests;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::operator::declarations::is_status;
 use crate::smtlib::script::{Command, Script};
@@ -17,7 +17,7 @@ use crate::smtlib::script::{Command, Script};
 const LARGEST_TREE: f64 = 1e6;
 
 /// What is scaled.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Dimension {
     /// The length of every string literal: a shorter one is its beginning, a longer one its repetition. Literals that an

@@ -6,6 +6,7 @@ mod coverage;
 mod external;
 mod hunt;
 mod ours;
+pub(crate) mod planted;
 mod rediscovered;
 pub mod run;
 pub mod shown;

@@ -9,19 +9,19 @@ use std::time::Duration;
 use anyhow::Context;
 
 use super::input::read_script;
-use crate::coverage::FunctionTable;
-use crate::evaluate::{Fusion, Instrumented, Observe};
 use crate::exit::NotWritten;
-use crate::explain::{Explanation, Growth, Scaling, WhereTime, hot};
-use crate::oracle::prover::{InstalledProver, Prover};
+use crate::explain::explainer::{Explainer, Limits, Observed};
+use crate::explain::{Explanation, FLAME_GRAPH, Location, Sampler};
+use crate::oracle::prover::InstalledProver;
 use crate::record::write_atomically;
+use crate::reduce::property::Meter;
 use crate::report;
-use crate::smtlib::script::Script;
-use crate::solver::installed::Solver;
 use crate::solver::process::Interrupt;
-use crate::solver::profile::{ProfileError, Profiles, SolverSpec};
-use crate::solver::provision::{Cache, ProvisionError, find, find_working, known_profiles};
+use crate::solver::profile::SolverSpec;
+use crate::solver::provision::{Cache, find_working, known_profiles};
 
+/// CPU time for which stacks are sampled, unless the limit is shorter.
+const SAMPLED: Duration = Duration::from_secs(1);
 /// The explanation as Markdown, in the folder of the results.
 pub const EXPLANATION: &str = "explanation.md";
 
@@ -51,7 +51,7 @@ pub struct ExplainRequest {
     pub jobs: NonZeroUsize,
     /// A file of further solver profiles.
     pub profiles: Option<PathBuf>,
-    /// Write explanation.md, growth.svg and growth.csv in this folder.
+    /// Write explanation.md, flamegraph.svg, growth.svg and growth.csv in this folder.
     pub out: Option<PathBuf>,
 }
 
@@ -60,6 +60,29 @@ pub struct ExplainRequest {
 /// # Errors
 /// When a file is not a sound script or the target does not take it, a solver is missing, a result cannot be written, or the user interrupts.
 pub fn run(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow::Result<Explanation> {
+    Ok(explained(args, interrupt)?.explanation)
+}
+
+/// An explanation, and where the solver is stuck.
+pub(crate) struct Explained {
+    explanation: Explanation,
+    location: Location,
+}
+
+impl Explained {
+    pub(crate) fn markdown(&self, has_graph: bool) -> String {
+        format!("{}\n{}", self.location.markdown(has_graph), self.explanation.markdown())
+    }
+
+    pub(crate) fn json(&self) -> serde_json::Result<String> {
+        let mut json = serde_json::to_value(&self.explanation)?;
+        json["stuck"] = self.location.json();
+        Ok(serde_json::to_string_pretty(&json)? + "\n")
+    }
+}
+
+/// As [`run`], with where the solver is stuck.
+pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow::Result<Explained> {
     let (script, _) = read_script(&args.file)?;
     let relative = args.against.as_deref().map(read_script).transpose()?.map(|(script, _)| script);
     if let Some(folder) = &args.out {
@@ -81,149 +104,15 @@ pub fn run(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow::Result<Expla
         where_time_goes: explainer.where_time_goes(&script, relative.as_ref(), interrupt)?,
         growth: explainer.growth(&script, (&prover, &reference), &pool, interrupt)?,
     };
+    let sampling = (&Sampler::default(), args.limit.min(SAMPLED));
+    let location = Location::of(&script, (&target, reference.solver()), sampling, &Meter::default(), interrupt)?;
+    let explained = Explained { explanation, location };
     if let Some(folder) = &args.out {
-        report::write_growth(&explanation.growth, folder)?;
-        write_atomically(&folder.join(EXPLANATION), explanation.markdown().as_bytes())?;
-    }
-    Ok(explanation)
-}
-
-/// CPU time of the runs on scaled copies.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Limits {
-    /// Of each run.
-    pub(super) each: Duration,
-    /// Of all together.
-    pub(super) all: Duration,
-}
-
-/// What ends a run that counts lines.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Observed {
-    /// CPU time.
-    pub(super) cpu: Duration,
-    /// The target's own, repeatable limit, in its own units; 0 for none.
-    pub(super) soft: u64,
-}
-
-/// The instrumented target with the names of its functions, or why there is none, and what explaining may take.
-pub(super) struct Explainer {
-    counting: Result<(Observe, FunctionTable), String>,
-    /// CPU time of the runs on scaled copies.
-    pub(super) scaled: Limits,
-}
-
-/// CPU time of the runs on scaled copies where nobody says another.
-const SCALED: Limits = Limits { each: Duration::from_secs(5), all: Duration::from_secs(60) };
-
-impl Explainer {
-    /// Opens the instrumented build that is `named`, which must be there, or that of the target, if it is there.
-    /// `observed` ends the runs that count.
-    ///
-    /// # Errors
-    /// When the build that is named is missing, or one that is there is damaged.
-    pub(super) fn open(
-        target: &Solver,
-        named: Option<&SolverSpec>,
-        observed: Observed,
-        profiles: &Profiles,
-        cache: &Cache,
-        interrupt: &Interrupt,
-    ) -> anyhow::Result<Self> {
-        let counting = match instrumented(target, named, profiles, cache)? {
-            Ok(solver) => Ok(counting(solver, observed, cache, interrupt)?),
-            Err(reason) => Err(reason),
-        };
-        Ok(Explainer { counting, scaled: SCALED })
-    }
-
-    /// Counts, and ranks what grew against `fast`, a relative that the target answers.
-    ///
-    /// # Errors
-    /// When a run cannot be had, or the user interrupted.
-    pub(super) fn where_time_goes(
-        &self,
-        slow: &Script,
-        fast: Option<&Script>,
-        interrupt: &Interrupt,
-    ) -> anyhow::Result<WhereTime> {
-        let (observe, table) = match &self.counting {
-            Ok(counting) => (&counting.0, &counting.1),
-            Err(reason) => return Ok(WhereTime::NotCounted { reason: reason.clone() }),
-        };
-        let label = observe.instrumented.as_ref().map(|it| it.solver.label()).unwrap_or_default();
-        Ok(match hot(observe, table, slow, fast, interrupt)? {
-            Some(hot) => WhereTime::Counted(hot),
-            None => WhereTime::NotCounted {
-                reason: format!(
-                    "{label} left no counts: its dialect cannot spell the script, or it ended before it wrote them."
-                ),
-            },
-        })
-    }
-
-    /// Runs scaled copies on target and reference.
-    ///
-    /// # Errors
-    /// When a solver cannot be run, or the user interrupted.
-    pub(super) fn growth(
-        &self,
-        script: &Script,
-        (target, reference): (&InstalledProver, &dyn Prover),
-        pool: &rayon::ThreadPool,
-        interrupt: &Interrupt,
-    ) -> anyhow::Result<Growth> {
-        let Limits { each: limit, all: budget } = self.scaled;
-        Ok(Scaling { target, reference, limit, budget, pool }.measure(script, interrupt)?)
-    }
-}
-
-/// The instrumented target, or why there is none. One that was asked for must be there.
-fn instrumented(
-    target: &Solver,
-    named: Option<&SolverSpec>,
-    profiles: &Profiles,
-    cache: &Cache,
-) -> anyhow::Result<Result<Solver, String>> {
-    if let Some(spec) = named {
-        return Ok(Ok(find(spec, profiles, cache)?));
-    }
-    let twin = target.instrumented_twin();
-    Ok(match find(&twin, profiles, cache) {
-        Ok(solver) => Ok(solver),
-        Err(ProvisionError::NotInstalled { .. }) => Err(format!(
-            "No instrumented build of {} is installed, so nothing was counted. `mulstringfuzz setup {twin}` makes one (some \
-             minutes, once).",
-            target.label()
-        )),
-        Err(ProvisionError::Profile(ProfileError::UnknownSolver { .. })) => {
-            Err(format!("There is no instrumented build of {}, so nothing was counted.", target.label()))
+        report::write_growth(&explained.explanation.growth, folder)?;
+        if let Some(graph) = explained.location.flame_graph() {
+            write_atomically(&folder.join(FLAME_GRAPH), graph.as_bytes())?;
         }
-        Err(error) => Err(format!(
-            "The instrumented build of {} cannot be used, so nothing was counted ({error}). Name one with `--instrumented`; \
-             `gcov-tools/README.md` says how to make one of any solver that GCC 12 to 15 compiles.",
-            target.label()
-        )),
-    })
-}
-
-/// What counts lines, and the names of the functions that they are in.
-fn counting(
-    solver: Solver,
-    observed: Observed,
-    cache: &Cache,
-    interrupt: &Interrupt,
-) -> anyhow::Result<(Observe, FunctionTable)> {
-    let notes = solver.notes().unwrap_or_default();
-    let instrumented = Instrumented::open(solver, &cache.folder().join("coverage"), interrupt)?;
-    let table = FunctionTable::read(&notes, &instrumented.map).context("cannot read the functions of the target")?;
-    let observe = Observe {
-        instrumented: Some(instrumented),
-        trace: None,
-        fusion: Fusion::default(),
-        limit: observed.cpu,
-        soft_limit: Some(observed.soft).filter(|&limit| limit > 0),
-        max_trace_lines: None,
-    };
-    Ok((observe, table))
+        write_atomically(&folder.join(EXPLANATION), explained.markdown(true).as_bytes())?;
+    }
+    Ok(explained)
 }

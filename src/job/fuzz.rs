@@ -1,6 +1,6 @@
 //! One campaign — begun, resumed, or replayed — and what comes after it: from settings to a run directory with its summary.
 
-mod aftermath;
+pub(super) mod aftermath;
 mod afterwards;
 mod bench;
 mod campaign;
@@ -10,7 +10,6 @@ mod screening;
 mod seeds;
 mod summary;
 mod suspects;
-mod triage;
 
 use std::path::{Path, PathBuf};
 
@@ -19,7 +18,7 @@ use crate::console::Console;
 use crate::record::format::Summary;
 use crate::solver::process::Interrupt;
 pub(crate) use afterwards::Afterwards;
-pub(crate) use campaign::{Asked, begin, resume};
+pub(crate) use campaign::{Asked, begin, cause, resume};
 pub(crate) use screening::ScreeningAsked;
 
 /// What is to be done.

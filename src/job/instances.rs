@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Context;
 
 use super::input::is_standard_input;
+use crate::defects::views::WITNESSES;
 use crate::record::names::{PATTERN, REDUCED};
 use crate::record::{INSTANCE, version};
 
@@ -109,7 +110,10 @@ fn scripts_in(folder: &Path) -> anyhow::Result<Vec<Instance>> {
     let mut found = Vec::new();
     for path in scripts_at(folder)? {
         let Some(own) = path.parent().filter(|_| path.file_name().is_some_and(|name| name == INSTANCE)) else {
-            if !is_companion(&path) {
+            // A defect's other witnesses count only if their folder is named.
+            let is_witness =
+                |it: &Path| it != folder && it.ends_with(WITNESSES) && it.with_file_name(INSTANCE).is_file();
+            if !is_companion(&path) && !path.parent().is_some_and(is_witness) {
                 found.push(Instance::alone(&path));
             }
             continue;
@@ -154,7 +158,7 @@ pub(crate) fn scripts_at(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
     Ok(files)
 }
 
-fn sorted(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
+pub(super) fn sorted(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
     let unreadable = || format!("cannot read {}", folder.display());
     let entries = fs::read_dir(folder).with_context(unreadable)?;
     let mut paths =

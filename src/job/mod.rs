@@ -14,6 +14,7 @@ pub mod hunt;
 pub(crate) mod input;
 pub(crate) mod instances;
 pub(crate) mod instrumented;
+mod known;
 pub mod matrix;
 pub mod mutate;
 pub(crate) mod patterns;

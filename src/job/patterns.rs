@@ -7,20 +7,20 @@ use anyhow::{Context, ensure};
 
 use super::input::{read, read_script};
 use super::instances::scripts_at;
-use super::triage::{CLUSTERS, ISSUE, JSON};
+use super::known::whole_record;
 use crate::console::say;
+use crate::defects::views::{CLUSTERS, ISSUE, JSON};
 use crate::experiment::names::PLAN;
 use crate::known::{self, Pattern};
-use crate::record::names::{CONFIG, DEFECTS, PATTERN, REDUCED};
-use crate::record::{INSTANCE, read_json};
+use crate::record::names::{CONFIG, DEFECTS, PATTERN, REDUCED, STORE};
+use crate::record::{INSTANCE, Lesson, read_json};
+use crate::smtlib::script::Script;
 
 /// What is known at a path.
 #[derive(Default)]
 pub(super) struct KnownAt {
     pub(super) patterns: Vec<Pattern>,
-    /// The reduced scripts of confirmed defects without a pattern.
-    pub(super) reduced: Vec<PathBuf>,
-    /// Those of them whose run or triage has no pattern at all, as in format 1.
+    /// Scripts that the user names, and the reduced scripts of a run or triage that has no pattern at all.
     unlearned: Vec<PathBuf>,
 }
 
@@ -31,7 +31,7 @@ pub(super) struct KnownAt {
 pub(crate) fn patterns_at(paths: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
     let mut all = Vec::new();
     for path in paths {
-        let KnownAt { patterns, unlearned, .. } = known_at(path)?;
+        let KnownAt { patterns, unlearned } = known_at(path)?;
         all.extend(patterns);
         all.extend(whole_scripts(&unlearned)?);
     }
@@ -43,10 +43,16 @@ pub(crate) fn patterns_at(paths: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
 /// # Errors
 /// A path that cannot be read, a file that holds no pattern, or a folder that has neither patterns nor results.
 pub(super) fn known_at(path: &Path) -> anyhow::Result<KnownAt> {
+    let path = whole_record(path);
     if !path.is_dir() {
+        if script_in(path).is_some() {
+            return Ok(KnownAt { unlearned: vec![path.to_owned()], ..KnownAt::default() });
+        }
         return Ok(KnownAt { patterns: patterns_in(path)?, ..KnownAt::default() });
     }
     let files = scripts_at(path)?;
+    let has_results = [CONFIG, JSON, PLAN, STORE].iter().any(|name| path.join(name).is_file());
+    ensure!(has_results || !files.is_empty(), "{} has no run, triage, pattern or script in it", path.display());
     // The run or triage of HOME/defects/NNN/FILE.
     let home = |file: &Path| file.ancestors().nth(3).map(Path::to_owned);
     let learned: BTreeSet<_> = files.iter().filter(|file| file.ends_with(PATTERN)).map(|file| home(file)).collect();
@@ -58,17 +64,11 @@ pub(super) fn known_at(path: &Path) -> anyhow::Result<KnownAt> {
             known.patterns.extend(patterns_in(&file)?);
         } else if file.ends_with(REDUCED) && !has_beside(PATTERN) && is_confirmed(&file) {
             known.unlearned.extend((!has_learned).then(|| file.clone()));
-            known.reduced.push(file);
         } else if file.ends_with(INSTANCE) && !has_beside(REDUCED) && !has_learned && is_confirmed(&file) {
             unreduced.push(file);
         }
     }
     known.patterns.extend(whole_scripts(&unreduced)?);
-    if known.patterns.is_empty() && known.reduced.is_empty() {
-        let has_results = [CONFIG, JSON, PLAN].iter().any(|name| path.join(name).is_file());
-        ensure!(has_results, "{} has no {PATTERN} in it: no defect's pattern was learned there", path.display());
-        say!("warning: {} has no confirmed defect, so nothing is known from it", path.display());
-    }
     Ok(known)
 }
 
@@ -95,7 +95,26 @@ fn whole_scripts(files: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
 }
 
 fn patterns_in(file: &Path) -> anyhow::Result<Vec<Pattern>> {
-    known::read(&read(file)?, &file.display().to_string()).context("a pattern cannot be read")
+    let texts = match lessons_in(file)? {
+        Some(lessons) => lessons.into_iter().filter_map(|lesson| lesson.pattern).collect(),
+        None => vec![read(file)?],
+    };
+    let read = texts.iter().map(|text| known::read(text, &file.display().to_string()));
+    Ok(read.collect::<Result<Vec<_>, _>>().context("a pattern cannot be read")?.concat())
+}
+
+/// The lines of a `known.jsonl` that lies apart from its run; `None` for any other file.
+pub(super) fn lessons_in(file: &Path) -> anyhow::Result<Option<Vec<Lesson>>> {
+    let text = read(file)?;
+    let text = text.trim_start_matches('\u{feff}');
+    let is_json = text.starts_with('{') || file.extension().is_some_and(|extension| extension == "jsonl");
+    let lessons = is_json.then(|| serde_json::Deserializer::from_str(text).into_iter().collect::<Result<_, _>>());
+    lessons.transpose().with_context(|| format!("{} is no known.jsonl of a run", file.display()))
+}
+
+/// The script in a file, if it asserts something. A file of patterns has only definitions.
+pub(super) fn script_in(file: &Path) -> Option<Script> {
+    Some(read_script(file).ok()?.0).filter(|script| script.assertions().next().is_some())
 }
 
 #[cfg(test)]
@@ -116,6 +135,6 @@ mod tests {
         };
         assert_eq!(named(folder.path()), ["a"]);
         assert_eq!(named(&cluster.join(PATTERN)), ["a"]);
-        assert!(patterns_at(&[cluster.join("reduced.smt2")]).is_err());
+        assert!(patterns_at(&[cluster.join("missing.smt2")]).is_err());
     }
 }

@@ -1,14 +1,7 @@
 //! A triage: from the raw findings of runs to few, distinct, confirmed, small defects with a report each.
 
-mod beforehand;
-mod bench;
-mod earlier;
 mod gather;
-mod hints;
-mod investigation;
-mod peeling;
-mod progress;
-mod reductions;
+mod solvers;
 
 use std::fs;
 use std::num::NonZeroUsize;
@@ -18,30 +11,26 @@ use std::time::{Duration, Instant};
 use anyhow::Context;
 
 use crate::config::{Config, Settings};
+use crate::console::{progress, say};
+use crate::defects::views::{self, CLUSTERS, LIST, List, REPORT};
+use crate::defects::{self, Examine, Plan, Session, Step, Store, Told, advance, import, is_pending};
 use crate::exit::NotWritten;
+use crate::job::fuzz::aftermath::recount;
 use crate::job::recorded::recorded;
-use crate::oracle::prover::Prover;
-use crate::record::{RunDirectory, names, version};
+use crate::number::counted;
+use crate::record::{RunDirectory, names, open_defects, read_summary, rendered, version};
+use crate::report;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
-use crate::triage::overview::Triage;
-use bench::{Bench, End};
-use earlier::Earlier;
-use progress::Progress;
-pub(super) use progress::{CLUSTERS, ISSUE, JSON};
-
-/// The list of the defects.
-pub(super) const LIST: &str = "triage.md";
-/// The report of a defect, in its folder.
-pub(super) const REPORT: &str = "report.md";
+use crate::triage::known::Known;
+use crate::triage::overview::{Reason, Stopped, Triage};
 
 /// What a triage is asked for.
 #[derive(Clone, Debug)]
 pub struct TriageRequest {
     /// Run directories (their candidates and defects), folders of scripts, or scripts.
     pub inputs: Vec<PathBuf>,
-    /// Where the result goes: a new folder, or that of an earlier triage, of which the reductions for the same solvers and
-    /// limit are kept, while confirmations and explanations are made again, as far as the budget lasts.
+    /// Where the result goes: a new folder, or that of an earlier triage, whose facts are kept as far as they still hold.
     pub out: PathBuf,
     /// The solver under test, as "NAME OPTION…" or "NAME@VERSION OPTION…".
     pub target: SolverSpec,
@@ -55,8 +44,7 @@ pub struct TriageRequest {
     pub confirm_limit: Option<Duration>,
     /// CPU time of solvers after which nothing is begun any more, but for the list of what there is.
     pub budget: Option<Duration>,
-    /// What is known already: files of patterns, and earlier triages or runs. Instances that are slow for nothing else are left
-    /// out, and so are those that a pattern explains which all inputs got from `fuzz --known`.
+    /// What is known already: earlier runs and triages, patterns or scripts. Their causes are left out.
     pub known: Vec<PathBuf>,
     /// Leave out where the time goes and how it grows.
     pub no_explain: bool,
@@ -102,35 +90,121 @@ pub fn pages(triage: &Triage, out: &Path) -> Vec<PathBuf> {
 /// # Errors
 /// An input that cannot be read, a solver that is missing, or a result that cannot be written.
 pub fn run(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::Result<Triage> {
-    gather::check(request)?;
-    triaged(request, interrupt, None)
+    Ok(listed(request, interrupt)?.triage)
 }
 
-/// Triages the instances. At the `deadline` solvers are stopped at once, and what there is is written as when the budget is
-/// used up.
+/// As [`run`], with the causes. A triage of a run into the run's own folder brings that run up to date.
+pub(crate) fn listed(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::Result<List> {
+    gather::check(request)?;
+    let run = gather::own_run(request).filter(|root| !RunDirectory::is_in_use(root));
+    let run = run.map(|root| RunDirectory::open(&root)).transpose()?;
+    let list = triaged(request, run.as_ref(), interrupt, None)?;
+    if let Some(run) = run
+        && let Some(mut summary) = read_summary(run.root())?
+    {
+        recount(&run, &mut summary)?;
+    }
+    Ok(list)
+}
+
+/// Triages the inputs, or advances the store of `run`. At the `deadline` solvers are stopped at once, and the list is written.
 ///
 /// # Errors
 /// As [`run`].
 pub(super) fn triaged(
     args: &TriageRequest,
+    run: Option<&RunDirectory>,
     interrupt: &Interrupt,
     deadline: Option<Instant>,
-) -> anyhow::Result<Triage> {
-    let end = End { user: interrupt, begun: Instant::now(), deadline };
+) -> anyhow::Result<List> {
     interrupt.until(deadline, |halt| {
-        let (raws, unreadable) = gather::raws(args)?;
+        let inputs = if run.is_some() { Vec::new() } else { gather::inputs(args)? };
         // What cannot be written must show now, not after runs.
         fs::create_dir_all(&args.out).map_err(|source| NotWritten { path: args.out.clone(), source })?;
-        let bench = Bench::open(args, halt, end)?;
-        fs::create_dir_all(bench.reductions()).map_err(|source| NotWritten { path: args.out.clone(), source })?;
-        let _alone = RunDirectory::claim(&args.out)?;
-        let earlier = Earlier::read(&bench);
-        let (mut groups, mut dropped) = bench.peel_all(&raws)?;
-        earlier.stand_in(&raws, bench.target.dialect(), &mut groups, &mut dropped);
-        dropped.extend(bench.known.take_from(&mut groups, &raws));
-        dropped.extend(unreadable);
-        Progress::begin(&bench, &raws, &groups, dropped)?.complete(&earlier)
+        let known = gather::known_patterns(args)?;
+        let session = solvers::session(args, known.clone(), halt)?;
+        let (_alone, setting) = (RunDirectory::claim(&args.out)?, session.setting());
+        let mut store = match run {
+            Some(run) => store_of_run(run, &args.out, &setting)?,
+            None => gather::store(args, inputs, &setting, &known)?,
+        };
+        store.save()?;
+        let further = match args.extent {
+            Extent::Reports => &[Step::Locate, Step::Finish, Step::Generalise, Step::Explain][..],
+            Extent::Counts => &[],
+        };
+        let triaging = Triaging { args, run, session: &session };
+        let taken_over = if run.is_some() { 0 } else { store.defects().count() };
+        triaging.advance_all(&mut store, &[further, run.map_or(&[], |_| &[Step::Repeat])].concat(), halt)?;
+        let is_cut = is_pending(&store, &session, &Plan::of_triage(&store, None, further));
+        let stopped = if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
+        let list = triaging.write(&mut store, is_cut.then_some(stopped), taken_over)?;
+        let internal = list.triage.dropped.iter().filter(|it| matches!(it.reason, Reason::Internal(_))).count();
+        if internal > 0 {
+            let folder = args.out.join(names::INTERNAL_ERRORS);
+            say!("internal error on {}, kept in {}: please report it", counted(internal, "instance"), folder.display());
+        }
+        Ok(list)
     })
+}
+
+fn store_of_run(run: &RunDirectory, out: &Path, setting: &defects::Setting) -> anyhow::Result<Store> {
+    open_defects(run.root())?;
+    let mut store = import::of_run(run.root(), setting)?;
+    anyhow::ensure!(
+        store.setting().has_builds_of(setting),
+        "a solver has changed since the run in {}: choose another --out to triage its scripts on this build",
+        run.root().display()
+    );
+    version::stamp(run.root())?;
+    store.set(setting.clone());
+    // A triage with other options may have used this folder. From now on it is a view of the run's store.
+    Store::read(out)?.inspect(|earlier| import::adopt(&mut store, earlier, &[]));
+    store.save()?;
+    rendered::keep_only(out, |name| name != names::STORE)?;
+    Ok(store)
+}
+
+struct Triaging<'a> {
+    args: &'a TriageRequest,
+    run: Option<&'a RunDirectory>,
+    session: &'a Session,
+}
+
+impl Triaging<'_> {
+    fn advance_all(&self, store: &mut Store, further: &[Step], halt: &Interrupt) -> anyhow::Result<()> {
+        let free = if self.args.extent == Extent::Counts { 0.0 } else { store.seconds() };
+        let tell = |Told { entry, result, .. }: Told<'_>| {
+            if let Some(result) = result.filter(|result| !result.is_empty()) {
+                progress!("{}: {result}", entry.found.name);
+            }
+        };
+        loop {
+            let left = self.args.budget.map(|budget| budget.as_secs_f64() + free - store.seconds());
+            let plan = Plan::of_triage(store, left, further);
+            match advance(store, self.session, &plan, &tell, halt).map_err(|error| super::fuzz::cause(error.into()))? {
+                // If the program is killed now, this is what it leaves.
+                Some(Step::Locate) => drop(self.write(store, Some(Stopped::Interrupted), 0)?),
+                Some(_) => {}
+                None => return Ok(()),
+            }
+        }
+    }
+
+    fn write(&self, store: &mut Store, stopped: Option<Stopped>, taken_over: usize) -> anyhow::Result<List> {
+        if let Some(run) = self.run {
+            views::write_run(store, &mut open_defects(run.root())?, true)?;
+        }
+        let mut list = List::of(store, stopped);
+        list.triage.taken_over = taken_over.min(list.triage.confirmed());
+        views::write_triage(store, &list, &self.args.out)?;
+        for defect in &list.triage.defects {
+            if let Some(growth) = defect.growth.as_ref().and_then(Known::now) {
+                report::write_growth(growth, &self.args.out.join(format!("{CLUSTERS}/{:03}", defect.number)))?;
+            }
+        }
+        Ok(list)
+    }
 }
 
 #[cfg(test)]

@@ -133,7 +133,7 @@ impl DefectReport<'_> {
             profile.slow,
             profile.gave_up,
             profile.answered,
-            self.confirmed.settings.search_limit.as_secs_f64(),
+            self.confirmed.seed_limit_seconds(),
         )?;
         for each in &self.confirmed.contradictions {
             let row = &each.counterclaim;

@@ -74,6 +74,14 @@ pub struct Confirmed {
     pub contradictions: Vec<Contradiction>,
 }
 
+impl Confirmed {
+    /// The CPU seconds that each run of the seed profile had.
+    pub(crate) fn seed_limit_seconds(&self) -> f64 {
+        let run = self.runs.iter().find(|row| matches!(row.step, Step::Profile(_)));
+        run.map_or(self.settings.search_limit.as_secs_f64(), |row| row.limit_seconds)
+    }
+}
+
 /// Why a candidate is not a confirmed performance defect.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
@@ -142,8 +150,19 @@ impl Confirmation<'_> {
         on_run: &(dyn Fn(&RunRow) + Sync),
         interrupt: &Interrupt,
     ) -> Result<Verdict, OracleError> {
+        self.confirm_with((script, self.settings.search_limit), known, on_run, interrupt)
+    }
+
+    /// The same with another limit for the runs of the seed profile.
+    pub(crate) fn confirm_with(
+        &self,
+        (script, seed_limit): (&Script, Duration),
+        known: &[RunRow],
+        on_run: &(dyn Fn(&RunRow) + Sync),
+        interrupt: &Interrupt,
+    ) -> Result<Verdict, OracleError> {
         let ledger = Ledger::new(known, on_run);
-        match self.evidence(script, &ledger, interrupt)? {
+        match self.evidence(script, seed_limit, &ledger, interrupt)? {
             Ok(mut confirmed) => {
                 confirmed.runs = ledger.into_runs();
                 Ok(Verdict::Confirmed(Box::new(confirmed)))
@@ -155,7 +174,13 @@ impl Confirmation<'_> {
         }
     }
 
-    fn evidence(&self, script: &Script, ledger: &Ledger<'_>, interrupt: &Interrupt) -> Result<Evidence, OracleError> {
+    fn evidence(
+        &self,
+        script: &Script,
+        seed_limit: Duration,
+        ledger: &Ledger<'_>,
+        interrupt: &Interrupt,
+    ) -> Result<Evidence, OracleError> {
         let claim = match self.reference_runs(script, ledger, interrupt)? {
             Ok(claim) => claim,
             Err(refusal) => return Ok(Err(refusal)),
@@ -174,14 +199,14 @@ impl Confirmation<'_> {
         }
         let gives_up =
             slow.iter().any(|row| failing(&row.timed, self.settings.confirm_limit) == Some(Failing::GivesUp));
-        let seeds = self.profile_runs(script, ledger, interrupt)?;
+        let seeds = self.profile_runs(script, seed_limit, ledger, interrupt)?;
         Ok(Ok(Confirmed {
             target: self.target.name().to_owned(),
             reference: self.reference.name().to_owned(),
             failing: if gives_up { Failing::GivesUp } else { Failing::Slow },
             answer: claim.timed.answer.clone(),
             verification,
-            profile: SeedProfile::of(seeds.iter().map(|row| &row.timed), self.settings.search_limit),
+            profile: SeedProfile::of(seeds.iter().map(|row| &row.timed), seed_limit),
             settings: self.settings,
             runs: Vec::new(),
             contradictions: contradictions(&claim, &seeds),
@@ -239,11 +264,12 @@ impl Confirmation<'_> {
     fn profile_runs(
         &self,
         script: &Script,
+        limit: Duration,
         ledger: &Ledger<'_>,
         interrupt: &Interrupt,
     ) -> Result<Vec<RunRow>, OracleError> {
         let run = |seed| {
-            let question = Question { script, seed: Some(seed), limit: self.settings.search_limit, check_model: false };
+            let question = Question { script, seed: Some(seed), limit, check_model: false };
             ledger.run(Step::Profile(seed), self.target, &question, interrupt)
         };
         self.pool.install(|| (0..self.settings.seeds).into_par_iter().map(run).collect())

@@ -65,6 +65,11 @@ impl References {
         References { all, screening: OnceLock::new() }
     }
 
+    /// The first reference, which is a solver.
+    pub(crate) fn first(&self) -> Option<&crate::solver::installed::Solver> {
+        if let Reference::Solver(first) = &self.all[0] { Some(first.solver()) } else { None }
+    }
+
     /// The reference of this name; the first one if there is none.
     pub(crate) fn named(&self, name: &str) -> &Reference {
         self.all.iter().find(|each| each.prover().name() == name).unwrap_or(&self.all[0])

@@ -7,11 +7,12 @@ use super::directory::{RunDirectory, names};
 use super::error::RecordError;
 
 /// What a replay writes besides its beginning, in the order in which a run writes it: the summary comes last.
-const OF_THE_SEARCH: [&str; 15] = [
+const OF_THE_SEARCH: [&str; 16] = [
     names::OBSERVATIONS,
     names::EVALUATIONS,
     names::GENERATIONS,
     names::KNOWN,
+    names::STORE,
     names::CANDIDATES,
     names::DEFECTS,
     names::SUSPECTS,
@@ -44,7 +45,7 @@ pub(crate) fn copy_search(from: &Path, to: &RunDirectory) -> Result<(), RecordEr
     Ok(())
 }
 
-fn copy(source: &Path, target: &Path) -> Result<(), RecordError> {
+pub(super) fn copy(source: &Path, target: &Path) -> Result<(), RecordError> {
     if !source.is_dir() {
         return fs::copy(source, target).map(drop).map_err(RecordError::write(target));
     }

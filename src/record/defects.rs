@@ -14,9 +14,10 @@ use crate::oracle::performance::RunRow;
 use runs::{CONFIRMATION, CONFIRMED, forget_confirmation, search_runs, with_confirmation};
 pub use runs::{RunList, SearchRuns, read_confirmation};
 
+mod numbers;
 mod runs;
 
-/// All suspicions of a run.
+/// The folders of a run's candidates and defects.
 #[derive(Debug)]
 pub struct DefectStore {
     candidates: PathBuf,
@@ -64,44 +65,18 @@ impl DefectStore {
         Ok(store)
     }
 
-    /// Takes over how the confirmations of another run ended, of individuals that are suspicions here too.
-    pub(super) fn adopt(&mut self, folders: &[PathBuf]) -> Result<(), RecordError> {
-        for folder in folders {
-            for (home, other) in records_in(folder)? {
-                // What nobody tried has nothing to take over.
-                if other.reason.is_empty() {
-                    continue;
+    /// Reads the folders of the run in `root`. Nothing is changed, so another process may work there.
+    pub(crate) fn read(root: &Path) -> Result<Self, RecordError> {
+        let (candidates, confirmed) = (root.join(names::CANDIDATES), root.join(names::DEFECTS));
+        let mut store = DefectStore { candidates, confirmed, defects: BTreeMap::new() };
+        for folder in [store.candidates.clone(), store.confirmed.clone()].iter().filter(|folder| folder.is_dir()) {
+            for (found, record) in records_in(folder)? {
+                if found == store.home(record.number, record.state) {
+                    store.defects.insert(record.number, record);
                 }
-                let Some(ours) = self.same_as(&other, &home)? else { continue };
-                let here = self.path(ours.number);
-                for name in [RUNS, REPORT] {
-                    let bytes = fs::read(home.join(name)).map_err(RecordError::read(&home.join(name)))?;
-                    write_atomically(&here.join(name), &bytes)?;
-                }
-                for name in [names::REDUCED, names::PATTERN, CONFIRMED, CONFIRMATION] {
-                    if let Ok(bytes) = fs::read(home.join(name)) {
-                        write_atomically(&here.join(name), &bytes)?;
-                    }
-                }
-                let record = DefectRecord { state: other.state, reason: other.reason, ..ours };
-                write_state(&here, &record)?;
-                self.settle(&record, &here)?;
-                self.defects.insert(record.number, record);
             }
         }
-        Ok(())
-    }
-
-    /// Our suspicion of the same individual with the same script: numbers of individuals are used again after damage to a log.
-    fn same_as(&self, other: &DefectRecord, home: &Path) -> Result<Option<DefectRecord>, RecordError> {
-        let path = home.join(INSTANCE);
-        let theirs = fs::read_to_string(&path).map_err(RecordError::read(&path))?;
-        for ours in self.all().filter(|ours| ours.id == other.id && ours.class == other.class) {
-            if self.instance(ours.number)? == theirs {
-                return Ok(Some(ours.clone()));
-            }
-        }
-        Ok(None)
+        Ok(store)
     }
 
     /// Moves a suspicion's folder to where its state says it belongs.
@@ -110,7 +85,7 @@ impl DefectStore {
         if home == now { Ok(()) } else { fs::rename(now, &home).map_err(RecordError::write(&home)) }
     }
 
-    fn home(&self, number: u32, state: DefectState) -> PathBuf {
+    pub(crate) fn home(&self, number: u32, state: DefectState) -> PathBuf {
         let folder = if state == DefectState::Confirmed { &self.confirmed } else { &self.candidates };
         folder.join(format!("{number:03}"))
     }
@@ -131,7 +106,7 @@ impl DefectStore {
     }
 
     /// Saves a new candidate, unless the individual is one already. The record's number is assigned here.
-    pub(super) fn add(
+    pub(crate) fn add(
         &mut self,
         mut record: DefectRecord,
         instance: &str,
@@ -141,7 +116,7 @@ impl DefectStore {
         if self.all().any(|defect| defect.id == record.id && defect.class == record.class) {
             return Ok(());
         }
-        record.number = self.defects.last_key_value().map_or(1, |(number, _)| number + 1);
+        record.number = self.next_number();
         let folder = self.path(record.number);
         fs::create_dir_all(&folder).map_err(RecordError::write(&folder))?;
         write_atomically(&folder.join(INSTANCE), instance.as_bytes())?;
@@ -193,7 +168,7 @@ impl DefectStore {
 
     /// Records how a confirmation ended: the state, all runs, and what was found out. The list of the runs stays where they
     /// confirmed: a triage need not make them again.
-    pub(super) fn conclude(
+    pub(crate) fn conclude(
         &mut self,
         number: u32,
         state: DefectState,

@@ -40,6 +40,8 @@ pub mod names {
     pub const CANDIDATES: &str = "candidates";
     /// What was learned of candidates.
     pub const KNOWN: &str = "known.jsonl";
+    /// The defect store, of a run or a triage.
+    pub(crate) const STORE: &str = "defects.jsonl";
     /// One row per script on which a solver may be wrong.
     pub const SUSPECT_TABLE: &str = "suspects.csv";
     /// These scripts.
@@ -106,6 +108,7 @@ impl RunDirectory {
             let before = [names::LOCK, names::LOG, names::ENVIRONMENT, names::SCREENING, version::FILE];
             // Of the configuration only the file that would have become it.
             let left_behind = FOLDERS.iter().chain(&before).any(|own| name == *own)
+                || (name == names::STORE && root.join(names::LOG).exists())
                 || (name == names::CONFIG && !root.join(names::CONFIG).exists());
             if !left_behind {
                 return Err(RecordError::Exists { path: root.to_owned() });

@@ -15,6 +15,8 @@ pub mod format;
 mod frame;
 pub mod internal_errors;
 mod journal;
+pub(crate) mod json_lines;
+pub(crate) mod rendered;
 mod lessons;
 mod log;
 mod reader;

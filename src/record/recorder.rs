@@ -185,6 +185,10 @@ impl Recorder {
         &self.defects
     }
 
+    pub(crate) fn folders(&mut self) -> &mut DefectStore {
+        &mut self.defects
+    }
+
     /// Saves a candidate.
     ///
     /// # Errors
@@ -235,6 +239,9 @@ impl Recorder {
     /// # Errors
     /// [`RecordError`] if they cannot be read, or written here.
     pub fn adopt_confirmations(&mut self, root: &std::path::Path) -> Result<(), RecordError> {
+        if root.join(names::STORE).is_file() {
+            super::copy::copy(&root.join(names::STORE), &self.directory.path(names::STORE))?;
+        }
         self.defects.adopt(&[root.join(names::CANDIDATES), root.join(names::DEFECTS)])
     }
 

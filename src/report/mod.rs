@@ -1,5 +1,6 @@
 //! The report: one HTML page about recorded runs that needs nothing else, and its plots as files.
 
+mod causes;
 mod defects;
 mod error;
 mod escape;

@@ -144,6 +144,11 @@ impl<'de> Deserialize<'de> for Symbol {
     }
 }
 
+/// Reads a field that is a static text. Its type must be spelled `std::primitive::str`, or serde would borrow from the input.
+pub(crate) fn interned<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<&'static str, D::Error> {
+    <String as serde::Deserialize>::deserialize(deserializer).map(|text| Symbol::new(&text).as_str())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

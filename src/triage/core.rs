@@ -58,6 +58,19 @@ impl Cores<'_> {
         Slow::new(self.target, self.reference, settings, self.meter)
     }
 
+    pub(crate) fn plan(&self) -> Plan<'_> {
+        Plan {
+            strategy: Strategy::default(),
+            freedom: Freedom::default(),
+            dialect: self.dialect,
+            seed: 0,
+            most_tests: u64::MAX,
+            trusting: true,
+            enough: self.is_over,
+            pool: self.pool,
+        }
+    }
+
     /// Reduces a script so that none of these patterns occurs in what is left, from where an earlier reduction was stopped if
     /// what that left is slow too; `Err` inside says why the script is not slow.
     ///
@@ -71,16 +84,7 @@ impl Cores<'_> {
     ) -> Result<Result<Reduction, String>, OracleError> {
         let slow = self.slow();
         let property = Modulo { property: &slow, known };
-        let plan = Plan {
-            strategy: Strategy::default(),
-            freedom: Freedom::default(),
-            dialect: self.dialect,
-            seed: 0,
-            most_tests: u64::MAX,
-            trusting: true,
-            enough: self.is_over,
-            pool: self.pool,
-        };
+        let plan = self.plan();
         for script in started.into_iter().chain([script]) {
             if let Some(reduction) = reduce(script, &property, &plan, &|_, _, _| {}, self.interrupt)? {
                 return Ok(Ok(reduction));
@@ -95,7 +99,17 @@ impl Cores<'_> {
     /// # Errors
     /// [`OracleError`]; [`OracleError::Interrupted`] if there is no more time, too.
     pub fn learned(&self, core: &Script, name: &str, others: Option<&[&Script]>) -> Result<Option<Trial>, OracleError> {
-        let slow = self.slow();
+        self.learned_by(&self.slow(), core, name, others)
+    }
+
+    /// The same with the looks of this property.
+    pub(crate) fn learned_by(
+        &self,
+        slow: &Slow<'_>,
+        core: &Script,
+        name: &str,
+        others: Option<&[&Script]>,
+    ) -> Result<Option<Trial>, OracleError> {
         let look = slow.look();
         let ask = |script: &Script, seed: Option<u32>| -> Result<bool, OracleError> {
             if (self.is_over)() {

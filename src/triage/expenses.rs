@@ -2,12 +2,12 @@
 
 use std::fmt;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::reduce::property::{Meter, Spent};
 
 /// What solvers are run for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Purpose {
     /// Whether an instance is slow at all.
@@ -58,7 +58,7 @@ impl fmt::Display for Purpose {
 pub struct Expenses([Meter; Purpose::ALL.len()]);
 
 /// What was spent for one purpose.
-#[derive(Clone, Copy, PartialEq, Debug, Serialize)]
+#[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Expense {
     /// What for.
     pub purpose: Purpose,

@@ -55,7 +55,7 @@ impl Issue<'_> {
             settings.runs,
             profile.slow + profile.gave_up,
             profile.seeds,
-            settings.search_limit.as_secs_f64(),
+            self.confirmed.seed_limit_seconds(),
         );
         let why = match &self.confirmed.verification {
             Verification::ModelEvaluated { .. } => {

@@ -1,6 +1,7 @@
-//! From many slow instances to few defects: which are the same, which matter most, and what a report says of each.
+//! What the reports on defects say, and which defects matter most. The defect store decides which scripts are one defect.
 
 pub mod benchexec;
+pub(crate) mod cause;
 pub mod cluster;
 pub mod core;
 pub mod expenses;

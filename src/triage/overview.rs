@@ -4,10 +4,12 @@ use std::fmt::{self, Write};
 
 use serde::{Deserialize, Serialize};
 
+use super::cause::CauseReport;
 use super::expenses::{Expense, told};
 use super::report::{Defect, Like};
 use super::severity::Severity;
 use crate::markdown::{cell, code, plain};
+use crate::number::counted;
 use crate::smtlib::printer::assertions_in_brief;
 
 /// The result of a triage: `triage.json`.
@@ -150,25 +152,33 @@ impl Triage {
 
     /// The list: `triage.md`.
     pub fn markdown(&self) -> String {
+        self.markdown_with(&[])
+    }
+
+    /// The same with the cause of each defect.
+    pub(crate) fn markdown_with(&self, causes: &[CauseReport]) -> String {
         let mut out = String::new();
         // A string cannot fail to be written to.
-        let _ = self.write(&mut out);
+        let _ = self.write(&mut out, causes);
         out
     }
 
-    fn write(&self, out: &mut String) -> fmt::Result {
-        writeln!(out, "# {}\n", self.heading())?;
-        if !self.defects.is_empty() {
+    fn write(&self, out: &mut String, causes: &[CauseReport]) -> fmt::Result {
+        writeln!(out, "# {}\n", if causes.is_empty() { self.heading() } else { self.verdict() })?;
+        if !causes.is_empty() {
+            writeln!(out, "| defect | class | times slower | instances | cause | stuck in | assertions |")?;
+            writeln!(out, "| ---: | --- | ---: | ---: | --- | --- | --- |")?;
+        } else if !self.defects.is_empty() {
             writeln!(
                 out,
                 "| defect | class | times slower | complexity | bytes | instances | probably | assertions |"
             )?;
             writeln!(out, "| ---: | --- | ---: | ---: | ---: | ---: | --- | --- |")?;
         }
-        for defect in &self.defects {
-            write_row(out, defect)?;
+        for (index, defect) in self.defects.iter().enumerate() {
+            write_row(out, defect, causes.get(index))?;
         }
-        if self.defects.iter().any(|defect| defect.severity.members > 1) {
+        if causes.is_empty() && self.defects.iter().any(|defect| defect.severity.members > 1) {
             writeln!(
                 out,
                 "\nThe instances of one defect are equal up to names and literals when reduced, or its pattern explains them."
@@ -192,6 +202,18 @@ impl Triage {
             writeln!(out, "\n{}", stopped.advice())?;
         }
         Ok(())
+    }
+
+    /// The heading with one count: only a confirmed cause is a defect.
+    fn verdict(&self) -> String {
+        let (confirmed, all) = (self.confirmed(), self.defects.len());
+        let mut told =
+            format!("{} in {}: ", counted(confirmed, "distinct defect"), counted(self.instances, "instance"));
+        let _ = write!(told, "{confirmed} confirmed");
+        if all > confirmed {
+            let _ = write!(told, ", {} not confirmed", counted(all - confirmed, "possible cause"));
+        }
+        told + if self.stopped.is_some() { " (not finished)" } else { "" }
     }
 
     /// `2 distinct defects in 3 instances: 1 confirmed, 1 probably the same as an earlier one`.
@@ -246,11 +268,16 @@ impl Triage {
     }
 }
 
-fn write_row(out: &mut String, defect: &Defect) -> fmt::Result {
+fn write_row(out: &mut String, defect: &Defect, cause: Option<&CauseReport>) -> fmt::Result {
     let Severity { ratio, complexity, members, .. } = defect.severity;
     let times = if ratio > 0.0 { format!("> {ratio:.0}") } else { "-".to_owned() };
     let like = defect.like.as_ref().map_or_else(|| "-".to_owned(), |like| format!("{:03}", like.number));
     let line = code(&cell(&assertions_in_brief(&defect.instance)));
+    if let Some(CauseReport { summary, function, .. }) = cause {
+        let (number, class) = (defect.number, defect.label());
+        let function = function.as_ref().map_or_else(|| "-".to_owned(), |name| code(&cell(name)));
+        return writeln!(out, "| {number:03} | {class} | {times} | {members} | {summary} | {function} | {line} |");
+    }
     writeln!(
         out,
         "| {:03} | {} | {times} | {complexity} | {} | {members} | {like} | {line} |",

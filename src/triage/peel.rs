@@ -1,5 +1,7 @@
 //! Peeling: from many slow scripts to few defects, of which each is reduced once, and taken out of all others.
 //!
+//! This is released API for library users with their own [`Ask`]. The program groups by cause in its defect store instead.
+//!
 //! The simplest script is reduced, and the pattern of its core learned. Wherever that pattern occurs in another script, fresh
 //! variables take its place, and the target is asked once more: if it is quick now, the script is that defect; if it is still
 //! slow, what is left of the script stays in the queue. A script with two defects becomes two of them, and no core holds what

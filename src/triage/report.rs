@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use serde::{Deserialize, Serialize};
 
+use super::cause::CauseReport;
 use super::known::Known;
 use super::severity::Severity;
 use super::variants::Variant;
@@ -52,11 +53,11 @@ pub struct PatternReport {
 /// All that is known of one defect: `report.json`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Defect {
-    /// Its number: 1 is the worst.
+    /// Its number, which stays once it is confirmed.
     pub number: usize,
     /// One line that says what is wrong.
     pub title: String,
-    /// What decides its number.
+    /// What decides its place in the list.
     pub severity: Severity,
     /// The reduced instance as the target reads it.
     pub instance: String,
@@ -145,15 +146,22 @@ impl Defect {
 
     /// The report in Markdown of what this triage found out; `evidence` is the confirmed defect's own ([`crate::oracle::evidence`]), if it is confirmed.
     pub fn markdown(&self, evidence: Option<&str>) -> String {
+        self.markdown_with(evidence, None)
+    }
+
+    /// The same with its cause, which stands before the solvers' runs.
+    pub(crate) fn markdown_with(&self, evidence: Option<&str>, cause: Option<&CauseReport>) -> String {
         let mut out = String::new();
         // A string cannot fail to be written to.
-        let _ = self.write(&mut out, evidence);
+        let _ = self.write(&mut out, evidence, cause);
         out
     }
 
-    fn write(&self, out: &mut String, evidence: Option<&str>) -> std::fmt::Result {
+    fn write(&self, out: &mut String, evidence: Option<&str>, cause: Option<&CauseReport>) -> std::fmt::Result {
+        let sections = cause.map(CauseReport::markdown).unwrap_or_default();
         if let Some(evidence) = evidence {
-            writeln!(out, "{}", evidence.trim_end())?;
+            let (instance, runs) = evidence.split_at(evidence.rfind("\n## Solvers and").unwrap_or(evidence.len()));
+            writeln!(out, "{}", format!("{instance}{sections}{runs}").trim_end())?;
         } else {
             writeln!(out, "# {}\n", plain(&self.title))?;
             if self.confirmed_by_run {
@@ -165,7 +173,7 @@ impl Defect {
                     writeln!(out, "**Not tried**: the triage was stopped before its confirmation came to an end.\n")?;
                 }
             }
-            write!(out, "{}", fenced("smt2", self.instance.trim_end()))?;
+            write!(out, "{}{sections}", fenced("smt2", self.instance.trim_end()))?;
         }
         self.write_pattern(out)?;
         self.write_variants(out)?;
@@ -178,7 +186,7 @@ impl Defect {
         if let Some(growth) = self.growth.as_ref().and_then(Known::now) {
             writeln!(out, "\n{}", markdown::how_it_grows(growth).trim_end())?;
         }
-        self.write_members(out)
+        self.write_members(out, cause)
     }
 
     /// Whether the triage or a run has confirmed it.
@@ -206,11 +214,14 @@ impl Defect {
         writeln!(out, "\nOne run each, {} s at most.", self.limit_seconds)
     }
 
-    fn write_members(&self, out: &mut String) -> std::fmt::Result {
+    fn write_members(&self, out: &mut String, cause: Option<&CauseReport>) -> std::fmt::Result {
         if let Some(Like { number, because }) = &self.like {
             writeln!(out, "\n{LIKE}{number:03} ({because}).")?;
         }
         writeln!(out, "\n{FOUND_AS}\n")?;
+        if let Some(cause) = cause {
+            return self.write_witnesses(out, cause);
+        }
         if self.members.iter().filter(|member| member.reduced.is_some()).count() > 1 {
             let explained = if self.pattern.is_some() { ", or the pattern explains them" } else { "" };
             writeln!(out, "Reduced, all of them are equal up to names and literals{explained}.\n")?;
@@ -229,6 +240,29 @@ impl Defect {
                 )?,
                 None => writeln!(out, "| {name} | {bytes} | by the pattern | {complexity} | |")?,
             }
+        }
+        Ok(())
+    }
+
+    fn write_witnesses(&self, out: &mut String, cause: &CauseReport) -> std::fmt::Result {
+        if self.members.len() > 1 {
+            writeln!(
+                out,
+                "The first is the one above. The others are in `witnesses/`, and were not confirmed one by one.\n"
+            )?;
+        }
+        writeln!(
+            out,
+            "| instance | bytes | reduced | certainty | why it belongs here |\n| --- | ---: | ---: | --- | --- |"
+        )?;
+        for (Member { name, found, reduced, unfinished, .. }, joined) in self.members.iter().zip(&cause.joined) {
+            let reduced = reduced.map_or_else(|| "-".to_owned(), |size| size.bytes.to_string());
+            let (name, so_far) = (plain_cell(name), if *unfinished { " so far" } else { "" });
+            writeln!(
+                out,
+                "| {name} | {} | {reduced}{so_far} | {} | {} |",
+                found.bytes, joined.certainty, joined.because
+            )?;
         }
         Ok(())
     }

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use rayon::prelude::*;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::evaluate::individual::Timed;
 use crate::oracle::OracleError;
@@ -67,10 +67,11 @@ fn logic_for(script: &Script) -> Option<&'static Logic> {
 }
 
 /// One form of an instance, run once on the target.
-#[derive(Clone, PartialEq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Variant {
     /// What is different.
-    pub name: &'static str,
+    #[serde(deserialize_with = "crate::smtlib::symbol::interned")]
+    pub name: &'static std::primitive::str,
     /// What came of it.
     pub timed: Timed,
 }

@@ -193,14 +193,12 @@ fn what_a_run_confirms_is_reduced_and_explained_after_it() {
     let places = parts.map(|part| report.find(part).unwrap_or_else(|| panic!("{part}: {report}")));
     assert!(places.is_sorted(), "the reduced instance leads, the script as it was found is last: {report}");
 
-    // Without what the run has learned there is nothing to begin with, and a triage that has no time does not say of what
-    // the run has confirmed that nothing is.
-    fs::remove_file(run.join("known.jsonl")).expect("the run has learned");
+    // A triage without a budget has all that the run found out, under the same number.
     let other = folder.path().join("other");
     let hasty = ["triage", text(&run), "--out", text(&other), "--limit", "400ms", "--budget", "0s"];
     succeeds(program().args(hasty));
     let list = fs::read_to_string(other.join("triage.md")).expect("the list of defects");
-    assert!(list.contains("confirmed by the run, but here not tried"), "{list}");
+    assert!(list.starts_with("# 1 distinct defect in") && list.contains("| 001 |"), "{list}");
 }
 
 #[test]

@@ -24,12 +24,10 @@ fn run_again(folder: &Path, arm: &str) -> Command {
     command
 }
 
-/// Whether a triage below this folder has kept what a reduction cost.
-fn keeps_a_cost(folder: &Path) -> bool {
-    let entries = fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
-    entries
-        .into_iter()
-        .any(|path| if path.is_dir() { keeps_a_cost(&path) } else { path.extension().is_some_and(|it| it == "cost") })
+/// Whether the triage of an arm has stored what a step cost.
+fn keeps_a_cost(home: &Path) -> bool {
+    let store = |arm: &str| fs::read_to_string(home.join(arm).join("001/triage/defects.jsonl")).unwrap_or_default();
+    ["random", "diverse-learn"].iter().any(|arm| store(arm).contains("{\"spent\":"))
 }
 
 #[test]

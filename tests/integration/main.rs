@@ -8,6 +8,7 @@ mod architecture;
 mod bad_input;
 mod campaign;
 mod campaign_real;
+mod causes;
 mod command_line;
 mod coverage_equals_gcov;
 mod coverage_real;

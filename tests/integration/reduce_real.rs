@@ -248,7 +248,7 @@ fn a_script_with_two_defects_is_peeled_and_shows_both() {
         let output = command.output().expect("the program starts");
         let told = String::from_utf8_lossy(&output.stderr);
         assert!(output.status.success(), "{told}");
-        assert!(!known.is_empty() || told.contains("confirmation 2 of 2, "), "{told}");
+        assert!(!known.is_empty() || told.contains("confirmed as defect 002"), "{told}");
         serde_json::from_slice(&output.stdout).expect("JSON")
     };
     let out = folder.path().join("triage");

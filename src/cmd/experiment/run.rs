@@ -2,14 +2,16 @@
 
 use std::io::Write;
 use std::num::NonZeroUsize;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use super::slurm::SlurmArgs;
 use super::{Which, default_folder, is_folder, specification};
 use crate::config::parse_duration;
 use crate::exit::Status;
-use crate::experiment::{Adjustments, ExperimentFolder};
+use crate::experiment::planted::{Planted, table};
+use crate::experiment::{Adjustments, ExperimentFolder, Spec};
+use crate::job::experiment::planted;
 use crate::job::experiment::run::{self as job, RunRequest};
 use crate::number::positive;
 use crate::solver::process::Interrupt;
@@ -79,7 +81,7 @@ impl RunArgs {
         let (root, plan) = match spec {
             Some(spec) if !is_folder(spec) => {
                 let root = out.clone().unwrap_or_else(|| default_folder(spec, scale));
-                (root, specification(spec)?.plan(scale)?)
+                (root, Spec::read(&specification(spec)?)?.plan(scale)?)
             }
             // A folder holds its plan: go on with that.
             _ => {
@@ -112,6 +114,28 @@ impl RunArgs {
         }
     }
 
+    /// Runs an experiment with plants, and returns its table.
+    fn run_planted(&self, spec: &Planted, named: &Path, interrupt: &Interrupt) -> anyhow::Result<String> {
+        let Self { reference, instrumented, seeds, limit, solver_budget, repeats, profiles, .. } = self;
+        let is_plain = matches!((reference, instrumented, seeds), (None, None, None))
+            && matches!(
+                (limit, solver_budget, repeats, profiles, self.engine),
+                (None, None, None, None, Engine::Local)
+            );
+        anyhow::ensure!(
+            is_plain,
+            "an experiment with plants takes only --scale, --out, --jobs, --arms, --target, --seed and --json"
+        );
+        let mut scale = spec.scale(&self.which.scale)?.clone();
+        (scale.solver, scale.seed) = (self.target.clone().unwrap_or(scale.solver), self.seed.unwrap_or(scale.seed));
+        if !self.arms.is_empty() {
+            scale.arms.clone_from(&self.arms);
+        }
+        let root = self.which.out.clone().unwrap_or_else(|| default_folder(named, &self.which.scale));
+        let scores = planted::run(spec, &scale, (&root, self.jobs.map_or(0, NonZeroUsize::get)), interrupt)?;
+        Ok(if self.json { serde_json::to_string_pretty(&scores)? + "\n" } else { table(&scores) })
+    }
+
     fn request(&self) -> RunRequest {
         let engine = match self.engine {
             Engine::Local => job::Engine::Local { jobs: self.jobs },
@@ -123,5 +147,11 @@ impl RunArgs {
 
 /// Runs the experiment; the first table goes to `output`.
 pub(super) fn run(args: &RunArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+    if let Some(named) = args.which.spec.as_ref().filter(|spec| !is_folder(spec))
+        && let Some(spec) = Planted::read(&specification(named)?)?
+    {
+        output.write_all(args.run_planted(&spec, named, interrupt)?.as_bytes())?;
+        return Ok(Status::Done);
+    }
     job::run(&args.request(), &args.folder()?, interrupt, output)
 }

@@ -61,7 +61,12 @@ mod tests {
         let folder = tempfile::tempdir().expect("a folder");
         lay_out(&FILES, folder.path()).expect("writable");
         for name in names() {
-            let spec = Spec::read(&folder.path().join(format!("{name}.toml"))).expect(name);
+            let file = folder.path().join(format!("{name}.toml"));
+            if let Some(planted) = crate::experiment::planted::Planted::read(&file).expect(name) {
+                assert!(planted.arms(&[]).expect(name).len() > 20);
+                continue;
+            }
+            let spec = Spec::read(&file).expect(name);
             for scale in spec.scale.keys() {
                 spec.plan(scale).expect(name);
             }

@@ -72,6 +72,7 @@ pub fn run(args: &TaskRequest, interrupt: &Interrupt) -> anyhow::Result<Status> 
             settings,
             screening: fuzz::ScreeningAsked::default(),
             profiles: args.profiles.as_deref(),
+            known: &[],
             jobs: 1,
             reserve: Reserve::default(),
         };

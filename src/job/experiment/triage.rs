@@ -1,10 +1,7 @@
 //! The triage of a run's candidates, within what the experiment gives it.
 
-use std::fs;
 use std::num::NonZeroUsize;
 use std::path::Path;
-
-use anyhow::Context;
 
 use super::task::solvers;
 use crate::experiment::{TriageSettings, Triaged};
@@ -32,7 +29,6 @@ pub(super) fn run(
     } else {
         let (config, _) = recorded(root)?;
         let out = root.join(names::TRIAGE);
-        forget_list(&out)?;
         let args = TriageRequest {
             inputs: vec![root.to_owned()],
             out,
@@ -49,24 +45,10 @@ pub(super) fn run(
             profiles: profiles.map(Path::to_owned),
             extent: Extent::Counts,
         };
-        triaged(&args, interrupt, None)?
+        triaged(&args, None, interrupt, None)?.triage
     };
     if !interrupt.is_set() {
         directory.write(names::TRIAGED, &serde_json::to_vec_pretty(&Triaged::of(&triage, allowance))?)?;
-    }
-    Ok(())
-}
-
-/// Of a triage that was stopped, only reductions are gone on with: they are charged with what they cost, and what its list
-/// says besides would stand in for what this one does not come to.
-fn forget_list(out: &Path) -> anyhow::Result<()> {
-    for list in ["triage.json", "triage.md"].map(|name| out.join(name)) {
-        match fs::remove_file(&list) {
-            Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
-                return Err(error).with_context(|| format!("cannot remove {}", list.display()));
-            }
-            _ => {}
-        }
     }
     Ok(())
 }

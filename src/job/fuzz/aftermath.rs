@@ -1,31 +1,25 @@
 //! What came of a run after its search, as its folders have it: of this process, or of an earlier one.
 
-use std::collections::BTreeSet;
-use std::path::Path;
-
+use crate::defects::views::LIST;
 use crate::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::job::recorded::recorded;
-use crate::record::format::{Aftermath, DefectState, Environment};
-use crate::record::{names, read_defects, read_json};
-use crate::report::study::Triaged;
+use crate::record::format::{Aftermath, DefectState, Environment, Summary};
+use crate::record::{RunDirectory, names, open_defects, read_json};
 use crate::solver::profile::SolverSpec;
 
-/// What the triage and the hunt in the run directory `root` came to, and how many wrong answers, wrong models and crashes of
-/// the run's two solvers are among it.
+/// Brings the counts of a run's summary up to date with its folders, and writes it. Returns how many wrong answers, wrong
+/// models and crashes of the run's two solvers its hunt found.
 ///
 /// # Errors
-/// When a record cannot be read.
-pub(super) fn aftermath(root: &Path) -> anyhow::Result<(Aftermath, u64)> {
-    let mut aftermath = Aftermath::default();
-    if let Some(triaged) = Triaged::list(&root.join(names::TRIAGE))? {
-        let tried: BTreeSet<&str> = triaged.tried().collect();
-        let defects = read_defects(root)?;
-        let confirmed = defects.iter().filter(|defect| defect.record.state == DefectState::Confirmed);
-        let name = |folder: &Path| folder.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        let untried = confirmed.filter(|defect| !tried.contains(name(&defect.folder).as_str())).count();
-        aftermath.distinct_defects = Some(triaged.defects.iter().filter(|defect| defect.is_confirmed()).count() as u64);
-        aftermath.untriaged_defects = Some(untried as u64);
-        aftermath.triage = Some(format!("{}/triage.md", names::TRIAGE));
+/// When a record cannot be read or written.
+pub(in crate::job) fn recount(run: &RunDirectory, summary: &mut Summary) -> anyhow::Result<u64> {
+    let (root, mut aftermath) = (run.root(), Aftermath::default());
+    let folders = open_defects(root)?;
+    [summary.defects, summary.candidates, summary.refuted] =
+        [DefectState::Confirmed, DefectState::Candidate, DefectState::Refuted].map(|state| folders.count(state));
+    if root.join(names::TRIAGE).join(LIST).is_file() {
+        (aftermath.distinct_defects, aftermath.untriaged_defects) = (Some(summary.defects), Some(0));
+        aftermath.triage = Some(format!("{}/{LIST}", names::TRIAGE));
     }
     let mut own = 0;
     if let Some(outcome) = read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT))? {
@@ -40,7 +34,9 @@ pub(super) fn aftermath(root: &Path) -> anyhow::Result<(Aftermath, u64)> {
         aftermath.unjudged_suspects = Some(super::suspects::unjudged(root)?.len() as u64);
         aftermath.hunt = Some(names::HUNT.to_owned());
     }
-    Ok((aftermath, own))
+    summary.aftermath = aftermath;
+    run.write(names::SUMMARY, &serde_json::to_vec_pretty(summary)?)?;
+    Ok(own)
 }
 
 /// What the run's solver in this role is called in the record of a hunt: its name with its version and options.

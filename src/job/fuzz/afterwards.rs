@@ -5,14 +5,15 @@ use std::num::NonZeroUsize;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use super::aftermath::aftermath;
+use super::aftermath::recount;
 use super::suspects::{judge_suspects, unjudged};
-use super::triage::triage_run;
 use crate::campaign::{Report, Reserve, StopReason, grace};
+use crate::config::Config;
 use crate::console::say;
 use crate::job::recorded::recorded;
-use crate::record::format::{DefectState, Summary};
-use crate::record::{RunDirectory, open_defects, read_lessons};
+use crate::job::triage::{Extent, TriageRequest, triaged};
+use crate::record::format::Summary;
+use crate::record::{RunDirectory, names};
 use crate::solver::process::Interrupt;
 
 /// The part of the budget, or of the core time of a run without one, that its triage may take.
@@ -72,33 +73,48 @@ impl Afterwards<'_> {
         let mut summary = report.summary.clone();
         let begun = Instant::now();
         if report.reason != StopReason::Interrupted {
-            self.triage_and_hunt(root, &summary, interrupt)?;
-            // The triage confirms, and leaves one folder of each distinct defect.
-            let defects = open_defects(root)?;
-            summary.defects = defects.count(DefectState::Confirmed);
-            summary.candidates = defects.count(DefectState::Candidate);
-            summary.refuted = defects.count(DefectState::Refuted);
+            self.triage_and_hunt(&directory, &summary, interrupt)?;
             summary.afterwards_seconds += begun.elapsed().as_secs_f64();
         }
-        let own;
-        (summary.aftermath, own) = aftermath(root)?;
-        directory.write(crate::record::names::SUMMARY, &serde_json::to_vec_pretty(&summary)?)?;
+        let own = recount(&directory, &mut summary)?;
         Ok((summary, own))
     }
 
-    fn triage_and_hunt(&self, root: &Path, summary: &Summary, interrupt: &Interrupt) -> anyhow::Result<()> {
+    /// Lets the run's store advance within the allowance, and writes `triage/`. Without an allowance, it only writes.
+    fn triage(
+        &self,
+        run: &RunDirectory,
+        config: &Config,
+        allowance: Option<Allowance>,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<()> {
+        let request = TriageRequest {
+            inputs: vec![run.root().to_owned()],
+            out: run.path(names::TRIAGE),
+            target: config.target.parse()?,
+            reference: config.reference.parse()?,
+            also: Vec::new(),
+            limit: config.limit,
+            confirm_limit: Some(config.confirm.limit),
+            budget: Some(allowance.map_or(Duration::ZERO, |allowance| allowance.cpu)),
+            known: Vec::new(),
+            no_explain: false,
+            jobs: self.jobs,
+            profiles: self.profiles.map(Path::to_owned),
+            extent: Extent::Reports,
+        };
+        triaged(&request, Some(run), interrupt, allowance.map_or(Some(Instant::now()), |it| it.deadline)).map(drop)
+    }
+
+    fn triage_and_hunt(&self, run: &RunDirectory, summary: &Summary, interrupt: &Interrupt) -> anyhow::Result<()> {
+        let root = run.root();
         let time = Time::of(self.jobs, root, summary)?;
         let suspects = if self.hunts { unjudged(root)? } else { Vec::new() };
         let (config, _) = recorded(root)?;
-        let triages = self.triages && config.confirm.enabled && !interrupt.is_set();
-        let has_cores = || anyhow::Ok(read_lessons(root)?.iter().any(|lesson| lesson.core.is_some()));
-        if triages && (summary.defects > 0 || has_cores()?) {
-            match time.for_triage(suspects.is_empty()) {
-                Some(allowance) => triage_run(root, allowance, self.profiles, interrupt)?,
-                None => say!("triage: left out, because the budget is used up"),
-            }
-        } else if triages && summary.candidates > 0 {
-            say!("triage: left out, because nothing is confirmed");
+        // A list that is there must not fall behind the run.
+        let wants_list = (self.triages && summary.defects + summary.candidates > 0) || run.path(names::TRIAGE).is_dir();
+        if wants_list && config.confirm.enabled && !interrupt.is_set() {
+            self.triage(run, &config, time.for_triage(suspects.is_empty()).filter(|_| self.triages), interrupt)?;
         }
         if !suspects.is_empty() && !interrupt.is_set() {
             match time.for_hunt() {

@@ -1,6 +1,6 @@
 //! One campaign on this machine's solvers: begun, resumed, or replayed.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::Context;
 
@@ -10,8 +10,10 @@ use super::{ScreeningAsked, old_replay, seeds};
 use crate::campaign::{Campaign, CampaignError, Report, Reserve, Setup, Source, migrate};
 use crate::config::{Config, Resolved, Screening, Settings};
 use crate::console::Console;
+use crate::defects::{Examine, Store};
 use crate::generator::stringfuzz::Stringbreak;
 use crate::generator::{Generator, Grammar, Swarm, grammar, is_about_strings};
+use crate::job::known::add_known;
 use crate::job::recorded::{load_theories, recorded};
 use crate::record::format::{Aftermath, LineTable};
 use crate::record::{
@@ -31,6 +33,8 @@ pub(crate) struct Asked<'a> {
     pub(crate) settings: Settings,
     /// What was said of its screening.
     pub(crate) screening: ScreeningAsked,
+    /// The paths of `--known`, whose causes a new run leaves out.
+    pub(crate) known: &'a [PathBuf],
     /// A file of further solver profiles.
     pub(crate) profiles: Option<&'a Path>,
     /// Evaluations in flight.
@@ -40,7 +44,7 @@ pub(crate) struct Asked<'a> {
 }
 
 /// An error as the cause that it is, which the exit code depends on.
-pub(super) fn cause(error: CampaignError) -> anyhow::Error {
+pub(crate) fn cause(error: CampaignError) -> anyhow::Error {
     match error {
         CampaignError::Record(error) => error.into(),
         CampaignError::Evaluate(error) => error.into(),
@@ -98,7 +102,7 @@ fn fragment(resolved: &Resolved) -> anyhow::Result<Fragment> {
 
 /// Begins a campaign, recorded in `out`.
 pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console: &Console) -> anyhow::Result<Report> {
-    let Asked { settings, screening, profiles, jobs, reserve } = asked;
+    let Asked { settings, screening, known, profiles, jobs, reserve } = asked;
     let mut config = Config::resolve(settings)?;
     load_theories(&config)?;
     // Whatever the user got wrong must not leave a folder in the way of the next try, so that it is made last.
@@ -123,6 +127,8 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     let (notes, lines, environment) = (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));
     let further_references = roles.further_names(&screening.further_references);
     let bench = Bench::new(roles, &config, jobs)?;
+    let mut store = Store::new(out, bench.session.setting());
+    known.iter().try_for_each(|path| add_known(&mut store, path))?;
     let ladder = has_ladder.then(|| bench.calibrated(interrupt)).transpose()?;
     let bench = bench.with_ladder(ladder, interrupt);
     let small_slots = if has_ladder { bench.small_slots(config.population) } else { 0 };
@@ -132,11 +138,12 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     }
     Journal::open(&directory)?;
     write_screening(&directory, &Screening { further_references, small_slots, ladder })?;
+    store.save()?;
     let ground = Ground { config: &config, lines: &lines, seeds: &seeds, jobs, reserve, interrupt, console };
-    ground.setup(bench.source(&config), |setup| {
+    ground.setup(bench.source(), |setup| {
         let texts = seeds::texts(&seeds);
         let recorder = Recorder::create(directory, &config, &environment, &lines, &texts)?;
-        Campaign::new(setup, recorder).run().map_err(cause)
+        Campaign::new(setup, recorder).examined_by(&bench.session).run().map_err(cause)
     })
 }
 
@@ -155,7 +162,7 @@ pub(crate) fn resume(
     interrupt: &Interrupt,
     console: &Console,
 ) -> anyhow::Result<Report> {
-    let Asked { settings, screening, profiles, jobs, reserve } = asked;
+    let Asked { settings, screening, profiles, jobs, reserve, .. } = asked;
     let (before, environment) = recorded(root)?;
     let config = settings.resuming(&before)?;
     load_theories(&config)?;
@@ -174,7 +181,7 @@ pub(crate) fn resume(
     Journal::open(&directory)?;
     let bench = Bench::new(roles, &config, jobs)?.with_ladder(as_begun.ladder, interrupt);
     let ground = Ground { config: &config, lines: &lines, seeds: &seeds, jobs, reserve, interrupt, console };
-    ground.setup(bench.source(&config), |setup| {
+    ground.setup(bench.source(), |setup| {
         let directory =
             if version::lacks_scripts(root)? { migrate(setup, directory).map_err(cause)? } else { directory };
         let (recorder, checkpoint) = Recorder::resume(directory, &config)?;
@@ -184,7 +191,8 @@ pub(crate) fn resume(
             tracing::info!(target: TOLD, %error, "the checkpoint is of no use");
             None
         });
-        Campaign::resumed(setup, recorder, checkpoint.as_ref()).and_then(Campaign::run).map_err(cause)
+        let campaign = Campaign::resumed(setup, recorder, checkpoint.as_ref()).map_err(cause)?;
+        campaign.examined_by(&bench.session).run().map_err(cause)
     })
 }
 

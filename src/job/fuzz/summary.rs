@@ -3,10 +3,11 @@
 use std::io::Write;
 
 use super::Fuzzed;
+use crate::defects::views::causes_in;
+use crate::job::instances::instances_in;
 use crate::number::counted;
 use crate::record::format::{Aftermath, Summary};
-use crate::record::names;
-use crate::report::study::{Distinct, Triaged};
+use crate::record::{DefectStore, names};
 use crate::shell::quote;
 use crate::smtlib::printer::assertions_in_brief;
 use crate::solver::installed::is_same_file;
@@ -34,9 +35,9 @@ impl Fuzzed {
 
     fn text(&self) -> String {
         let mut lines = vec![self.search(), self.defects()];
+        lines.extend(self.each_defect());
+        lines.extend(self.list());
         lines.extend(self.learned());
-        lines.extend(self.distinct());
-        lines.extend(self.each_distinct());
         lines.extend(self.wrong_answers());
         lines.push(self.result_set());
         lines.extend(self.trouble());
@@ -66,10 +67,13 @@ impl Fuzzed {
             (defects, 0) => format!("{} confirmed", counted(defects, "defect")),
             (defects, candidates) => {
                 let (defects, candidates) = (counted(defects, "defect"), counted(candidates, "more candidate"));
-                format!("{defects} confirmed, {candidates} not confirmed")
+                format!("{defects} confirmed, {candidates}")
             }
         };
-        format!("{found}, {refuted} refuted")
+        let folders = DefectStore::read(&self.root).ok().filter(|_| *candidates > 0);
+        let open = folders.map_or(0, |folders| folders.all().filter(|it| it.reason.is_empty()).count());
+        let open = if open > 0 { format!(" ({open} not examined to the end)") } else { String::new() };
+        format!("{found}{open}, {refuted} refuted")
     }
 
     fn learned(&self) -> Option<String> {
@@ -78,36 +82,25 @@ impl Fuzzed {
         Some(format!("learned: {patterns} of what is slow, see {}", self.root.join(names::KNOWN).display()))
     }
 
-    fn distinct(&self) -> Option<String> {
-        let Aftermath { distinct_defects, untriaged_defects, triage, .. } = &self.summary.aftermath;
-        let distinct = counted((*distinct_defects)? as usize, "distinct defect");
-        let untried = match untriaged_defects {
-            None | Some(0) => String::new(),
-            Some(count) => format!(", {count} of the confirmed not tried: which of them they are is not known"),
-        };
-        Some(format!("triage: {distinct} confirmed{untried}, see {}", self.root.join(triage.as_ref()?).display()))
+    fn list(&self) -> Option<String> {
+        Some(format!("triage: see {}", self.root.join(self.summary.aftermath.triage.as_ref()?).display()))
     }
 
-    /// A line for each confirmed distinct defect: its number, its assertions, and the file of its reduced instance.
-    fn each_distinct(&self) -> Vec<String> {
-        let folder = self.root.join(names::TRIAGE);
-        // A list that cannot be read has been told of before.
-        let Some(triaged) = Triaged::list(&folder).ok().flatten() else { return Vec::new() };
-        let confirmed: Vec<&Distinct> = triaged.defects.iter().filter(|defect| defect.is_confirmed()).collect();
-        let mut lines: Vec<String> = confirmed
-            .iter()
-            .take(MOST_LISTED)
-            .map(|defect| {
-                let assertions = assertions_in_brief(&defect.instance);
-                let home = |name: &str| self.root.join(names::DEFECTS).join(name).join(names::REDUCED);
-                let own = defect.members.iter().map(|member| home(&member.name)).find(|file| file.is_file());
-                let cluster = || folder.join(format!("clusters/{:03}", defect.number)).join(names::REDUCED);
-                let file = own.unwrap_or_else(cluster);
-                format!("  {:03} {assertions} {}", defect.number, file.display())
-            })
-            .collect();
-        let more = confirmed.len().saturating_sub(MOST_LISTED);
-        lines.extend((more > 0).then(|| format!("  {more} more in the list")));
+    /// Two lines for each defect: its number, assertions and file, and then its cause.
+    fn each_defect(&self) -> Vec<String> {
+        let folder = self.root.join(names::DEFECTS);
+        let (causes, defects) = (causes_in(&folder), instances_in(&self.root, false).unwrap_or_default());
+        let mut lines = Vec::new();
+        for defect in defects.iter().take(MOST_LISTED) {
+            let assertions = assertions_in_brief(&std::fs::read_to_string(defect.best()).unwrap_or_default());
+            lines.push(format!("  {} {assertions} {}", defect.name, defect.best().display()));
+            if let Some(cause) = defect.name.parse().ok().and_then(|number| causes.get(&number)) {
+                let stuck = cause.function.as_ref().map(|name| format!("; stuck in {name}")).unwrap_or_default();
+                lines.push(format!("      {}: {}{stuck}", counted(cause.joined.len(), "script"), cause.summary));
+            }
+        }
+        let more = defects.len().saturating_sub(MOST_LISTED);
+        lines.extend((more > 0).then(|| format!("  {more} more in {}", folder.display())));
         lines
     }
 
@@ -213,8 +206,8 @@ mod tests {
         };
         insta::assert_snapshot!(text(&Summary { aftermath, internal_errors: 1, ..summary() }, false), @r"
         63 evaluations in 1 generation after generation 0, 62.6 per minute; stopped after 60 s: budget
-        1 defect confirmed, 7 more candidates not confirmed, 0 refuted
-        triage: 1 distinct defect confirmed, 3 of the confirmed not tried: which of them they are is not known, see runs/first/triage/triage.md
+        1 defect confirmed, 7 more candidates, 0 refuted
+        triage: see runs/first/triage/triage.md
         hunt: 2 wrong answers, models or crashes, 1 other finding, 5 more probably the same as one of these, 4 suspects not judged, see runs/first/hunt
         result set of 40: mean t-score 1.500, 1 timeout, mean complexity 12.0
         the target refuses 2 of 63 scripts
@@ -239,7 +232,7 @@ mod tests {
     fn a_run_that_was_interrupted_says_how_it_goes_on() {
         insta::assert_snapshot!(text(&summary(), true), @r"
         63 evaluations in 1 generation after generation 0, 62.6 per minute; stopped after 60 s: budget
-        1 defect confirmed, 7 more candidates not confirmed, 0 refuted
+        1 defect confirmed, 7 more candidates, 0 refuted
         result set of 40: mean t-score 1.500, 1 timeout, mean complexity 12.0
         the target refuses 3 of 63 scripts
         warning: somebody killed the target on 3 of 63 scripts, which say nothing then
@@ -256,20 +249,17 @@ mod tests {
         let instance = format!(
             "(declare-fun a () String)\n(assert (= a \"b\"))\n(assert true)\n(assert (= a \"{long}\"))\n(assert false)\n(check-sat)\n"
         );
-        let defect = |number: usize, is_confirmed: bool| {
-            serde_json::json!({
-                "number": number, "severity": { "class": 0, "ratio": 0.0, "complexity": 1 }, "members": [],
-                "instance": instance,
-                "confirmed_by_run": is_confirmed,
-            })
-        };
-        let list =
-            serde_json::json!({ "defects": [defect(1, true), defect(2, false)], "dropped": [], "stopped": null });
-        let folder = root.path().join(names::TRIAGE);
-        fs::create_dir(&folder).expect("a folder");
-        fs::write(folder.join("triage.json"), list.to_string()).expect("a file");
-        let ended = fuzzed(&summary(), root.path(), false);
-        let file = folder.join("clusters/001/reduced.smt2");
-        assert_eq!(ended.each_distinct(), [format!("  001 (assert (= a \"b\")) (assert true) … {}", file.display())]);
+        let folder = root.path().join("defects/001");
+        fs::create_dir_all(&folder).expect("a folder");
+        let report =
+            r#"{"number":1,"cause":{"summary":"`str.at`","function":"f","joined":[{"because":"","certainty":"low"}]}}"#;
+        for (name, text) in [("instance.smt2", ""), ("reduced.smt2", &instance), ("report.json", report)] {
+            fs::write(folder.join(name), text).expect("a file");
+        }
+        let first = format!("  001 (assert (= a \"b\")) (assert true) … {}/reduced.smt2", folder.display());
+        assert_eq!(
+            fuzzed(&summary(), root.path(), false).each_defect(),
+            [&first, "      1 script: `str.at`; stuck in f"]
+        );
     }
 }

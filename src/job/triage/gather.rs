@@ -1,56 +1,25 @@
-//! What a triage begins with: the raw instances, and a folder for the result that is none of theirs.
+//! What a triage begins with: a store of its inputs, with all that runs and an earlier triage found out about them.
 
+use std::collections::HashMap;
 use std::fs;
 use std::path::PathBuf;
 
-use anyhow::{bail, ensure};
+use anyhow::{Context, bail, ensure};
 
 use super::TriageRequest;
 use crate::config::format_duration;
+use crate::defects::views::JSON;
+use crate::defects::{Dismissal, Fact, Found, Setting, Store, Stored, import};
 use crate::job::input::{parsed, read as read_text};
-use crate::job::instances::{Instance, holds_defects, instances_of};
+use crate::job::instances::{holds_defects, instances_of};
+use crate::job::known::add_known;
+use crate::job::patterns::known_at;
 use crate::job::place::{is_same, is_within};
 use crate::job::recorded::recorded;
-use crate::oracle::performance::RunRow;
-use crate::record::{BY_TRIAGE, NOT_SLOW, names, read_confirmation, read_defect, version};
-use crate::smtlib::dialect::Dialect;
-use crate::smtlib::printer::{PrintOptions, print};
-use crate::smtlib::script::Script;
+use crate::known::{self, Pattern};
+use crate::record::{names, version};
+use crate::smtlib::canonical::canonical_hash;
 use crate::solver::profile::SolverSpec;
-use crate::triage::overview::{Dropped, Reason};
-
-/// A raw instance.
-pub(super) struct Raw {
-    pub(super) instance: Instance,
-    pub(super) script: Script,
-    /// Its text as it is in the file.
-    pub(super) text: String,
-    /// Whether a run with the same solvers and limit found it slow; `None` if it is of no such run.
-    pub(super) is_slow: Option<bool>,
-    /// Whether that run has confirmed it.
-    pub(super) confirmed_by_run: bool,
-    /// The script that the run has confirmed, in the target's dialect, and the runs that did.
-    confirmation: Option<(String, Vec<RunRow>)>,
-}
-
-impl Raw {
-    /// The runs of a confirmation of this script that need not be made again.
-    pub(super) fn known_runs(&self, script: &Script, dialect: Dialect) -> &[RunRow] {
-        let is_this = |confirmed: &str| {
-            print(script, dialect, &PrintOptions::default())
-                .is_ok_and(|script| script.trim_end() == confirmed.trim_end())
-        };
-        match &self.confirmation {
-            Some((confirmed, runs)) if is_this(confirmed) => runs,
-            _ => &[],
-        }
-    }
-
-    /// That it is in no defect, for this reason.
-    pub(super) fn dropped(&self, reason: Reason) -> Dropped {
-        Dropped { instance: self.instance.name.clone(), reason, confirmed_by_run: self.confirmed_by_run }
-    }
-}
 
 /// Refuses limits that would confirm nothing, and a folder for the result that has something else in it.
 pub(super) fn check(args: &TriageRequest) -> anyhow::Result<()> {
@@ -70,9 +39,14 @@ pub(super) fn check(args: &TriageRequest) -> anyhow::Result<()> {
             input.display()
         );
     }
-    let is_empty = fs::read_dir(out).map_or(true, |mut entries| entries.next().is_none());
+    // A triage that was killed at its start leaves only these.
+    let is_ours = |name: &std::ffi::OsStr| {
+        version::is_own(name) || name == names::LOCK || name.to_string_lossy().starts_with(names::STORE)
+    };
+    let is_empty =
+        own_run(args).is_some() || fs::read_dir(out).into_iter().flatten().flatten().all(|it| is_ours(&it.file_name()));
     ensure!(
-        is_empty || out.join("triage.json").exists() || out.join("reduced").is_dir(),
+        is_empty || [JSON, names::STORE, "reduced"].iter().any(|name| out.join(name).exists()),
         "{} is not empty, and what it holds is no triage: choose a new folder for --out",
         out.display()
     );
@@ -90,52 +64,83 @@ pub(super) fn runs_of_these_solvers(args: &TriageRequest) -> Vec<PathBuf> {
     args.inputs.iter().filter(is_of_these_solvers).cloned().collect()
 }
 
-/// What a run has confirmed of this instance: the script and the runs. What cannot be read is confirmed again.
-fn confirmation(instance: &Instance) -> Option<(String, Vec<RunRow>)> {
-    read_confirmation(instance.path.parent()?).ok()?
+/// The run whose own store this triage advances: its only input, if the result goes into that run and nothing else differs.
+pub(super) fn own_run(args: &TriageRequest) -> Option<PathBuf> {
+    let run = runs_of_these_solvers(args).pop().filter(|_| args.inputs.len() == 1 && args.known.is_empty())?;
+    let (config, _) = recorded(&run).ok()?;
+    let has_limits = config.limit == args.limit && args.confirm_limit == Some(config.confirm.limit);
+    (has_limits && is_same(&args.out, &run.join(names::TRIAGE))).then_some(run)
 }
 
-/// Whether the run that an instance is of gives this reason for its state.
-fn has_reason(instance: &Instance, reason: &str) -> bool {
-    let folder = instance.path.parent().unwrap_or(&instance.path);
-    read_defect(folder).is_ok_and(|record| record.is_some_and(|record| record.reason == reason))
+/// The patterns of `--known`, and those that every input got from `fuzz --known`. What only one run was told may be the defects
+/// of another input.
+pub(super) fn known_patterns(args: &TriageRequest) -> anyhow::Result<Vec<Pattern>> {
+    let mut patterns = Vec::new();
+    for path in &args.known {
+        patterns.extend(known_at(path)?.patterns);
+    }
+    let told = runs_of_these_solvers(args).into_iter().map(|run| Ok(recorded(&run)?.0.known));
+    let told: Vec<Vec<String>> = told.collect::<anyhow::Result<_>>()?;
+    let is_shared = |text: &&String| told.len() == args.inputs.len() && told.iter().all(|each| each.contains(text));
+    for text in told.first().into_iter().flatten().filter(is_shared) {
+        patterns.extend(known::read(text, names::CONFIG).context("a known pattern of the run cannot be read")?);
+    }
+    Ok(patterns)
 }
 
-/// Reads the instances; the second list says of the others why they cannot be read.
-pub(super) fn raws(args: &TriageRequest) -> anyhow::Result<(Vec<Raw>, Vec<Dropped>)> {
-    let mut raws = Vec::new();
-    let mut unreadable: Vec<Dropped> = Vec::new();
-    let runs = runs_of_these_solvers(args);
-    let at_this_limit: Vec<&PathBuf> =
-        runs.iter().filter(|root| recorded(root).is_ok_and(|(config, _)| config.limit == args.limit)).collect();
+/// The inputs, each with why it is dismissed at once. One that cannot be read keeps none of the others from being examined.
+pub(super) fn inputs(args: &TriageRequest) -> anyhow::Result<Vec<(Found, Option<Dismissal>)>> {
+    let (mut inputs, mut first) = (Vec::new(), HashMap::<u128, String>::new());
     for instance in instances_of(&args.inputs, true)? {
-        let run = runs.iter().find(|root| instance.path.starts_with(root));
-        let is_defect = run.is_some_and(|root| instance.path.starts_with(root.join(names::DEFECTS)));
-        let confirmed_by_run = is_defect && !has_reason(&instance, BY_TRIAGE);
-        let is_slow = match run {
-            // It may well be slow at a shorter limit than the run's.
-            Some(root) if has_reason(&instance, NOT_SLOW) => at_this_limit.contains(&root).then_some(false),
-            run => run.map(|_| true),
-        };
-        match read_text(&instance.path).and_then(|text| Ok((parsed(&instance.path, &text)?, text))) {
+        let found = Found { name: instance.name, path: instance.path.display().to_string(), ..Found::default() };
+        inputs.push(match read_text(&instance.path).and_then(|text| Ok((parsed(&instance.path, &text)?, text))) {
             Ok((script, text)) => {
-                let confirmation = if confirmed_by_run { confirmation(&instance) } else { None };
-                raws.push(Raw { instance, script, text, is_slow, confirmed_by_run, confirmation });
+                let same = first.get(&canonical_hash(&script)).cloned().map(Dismissal::SameAs);
+                first.entry(canonical_hash(&script)).or_insert_with(|| found.name.clone());
+                (Found { text, script: Stored(script), ..found }, same)
             }
-            // One that cannot be read keeps none of the others from being looked at.
-            Err(error) => {
-                let reason = Reason::Unfit(format!("{error:#}"));
-                unreadable.push(Dropped { instance: instance.name, reason, confirmed_by_run });
-            }
-        }
+            Err(error) => (found, Some(Dismissal::Unfit(format!("{error:#}")))),
+        });
     }
-    if raws.is_empty() {
-        let inputs: Vec<String> = args.inputs.iter().map(|input| input.display().to_string()).collect();
-        let why = match unreadable.first() {
-            Some(dropped) => dropped.reason.to_string(),
-            None => "found no .smt2 files".to_owned(),
-        };
-        bail!("there are no scripts to triage in {}: {why}", inputs.join(", "));
+    if first.is_empty() {
+        let named: Vec<String> = args.inputs.iter().map(|input| input.display().to_string()).collect();
+        let why =
+            if let Some((_, Some(Dismissal::Unfit(why)))) = inputs.first() { why } else { "found no .smt2 files" };
+        bail!("there are no scripts to triage in {}: {why}", named.join(", "));
     }
-    Ok((raws, unreadable))
+    Ok(inputs)
+}
+
+/// The store in the result's folder if it is of the same request; else a new one, which takes over what still holds.
+pub(super) fn store(
+    args: &TriageRequest,
+    inputs: Vec<(Found, Option<Dismissal>)>,
+    setting: &Setting,
+    known: &[Pattern],
+) -> anyhow::Result<Store> {
+    let mut runs = Vec::new();
+    for root in runs_of_these_solvers(args) {
+        let run = import::of_run(&root, &Setting::of_run(&recorded(&root)?.0))?;
+        runs.push((root.join(names::DEFECTS), run));
+    }
+    let mut store = Store::new(&args.out, setting.clone());
+    for (mut found, dismissal) in inputs {
+        let mut of_these_builds = runs.iter().filter(|(_, run)| run.setting().has_builds_of(setting));
+        found.confirmed_by_run = of_these_builds.any(|(defects, _)| PathBuf::from(&found.path).starts_with(defects));
+        let id = store.add(found);
+        dismissal.into_iter().for_each(|why| store.note(id, Fact::Dismissed(why)));
+    }
+    args.known.iter().try_for_each(|path| add_known(&mut store, path))?;
+    if let ([(_, run)], 1) = (&runs[..], args.inputs.len()) {
+        import::known_to(&mut store, run);
+    }
+    match Store::read(&args.out)? {
+        Some(earlier) if earlier.has_request_of(&store) => return Ok(earlier),
+        Some(earlier) => import::adopt(&mut store, &earlier, known),
+        None => import::from_list(&mut store, &args.out),
+    }
+    for (_, run) in &runs {
+        import::adopt(&mut store, run, known);
+    }
+    Ok(store)
 }

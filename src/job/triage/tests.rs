@@ -2,7 +2,10 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
 use super::*;
-use crate::triage::overview::Stopped;
+
+fn triaged(args: &TriageRequest, user: &Interrupt, deadline: Option<Instant>) -> anyhow::Result<Triage> {
+    Ok(super::triaged(args, None, user, deadline)?.triage)
+}
 
 /// A profile of a solver that is this shell script.
 fn solver(folder: &Path, name: &str, does: &str) -> String {
@@ -110,74 +113,45 @@ fn what_an_earlier_triage_found_out_stands_where_the_next_is_stopped() {
     assert!(labels(&whole).iter().all(|(_, confirmed, refused)| confirmed | refused), "{:?}", labels(&whole));
     let report = |number: usize| fs::read_to_string(args.out.join(format!("clusters/{number:03}/report.md")));
     let before = [1, 2].map(|number| report(number).expect("a report"));
-    // The third has not even the reductions: it has those of the list.
-    for without_reductions in [false, true] {
-        if without_reductions {
-            fs::remove_dir_all(args.out.join("reduced")).expect("reductions");
-        }
-        let stopped = triaged(&args, &user, Some(Instant::now())).expect("a result");
-        assert_eq!((stopped.stopped, stopped.taken_over), (Some(Stopped::Budget), 2), "{}", stopped.markdown());
-        assert_eq!(labels(&stopped), labels(&whole));
-        assert_eq!([1, 2].map(|number| report(number).expect("a report")), before);
-        let list = fs::read_to_string(args.out.join(LIST)).expect("the list");
-        assert!(
-            list.contains("2 defects are as an earlier triage left them.") && !list.contains("| not tried"),
-            "{list}"
-        );
-        assert_eq!(stopped.dropped.len(), 1, "the quick one: {:?}", stopped.dropped);
-        assert_eq!(stopped.dropped, whole.dropped);
-    }
+    let again = triaged(&args, &user, Some(Instant::now())).expect("a result");
+    assert_eq!((labels(&again), again.solver_seconds), (labels(&whole), whole.solver_seconds));
+    assert_eq!([1, 2].map(|number| report(number).expect("a report")), before);
+    assert_eq!((again.dropped.len(), &again.dropped), (1, &whole.dropped));
     // Under another limit something else is slow.
     let other = TriageRequest { limit: Duration::from_millis(150), confirm_limit: None, ..args };
     let stopped = triaged(&other, &user, Some(Instant::now())).expect("a result");
     assert_eq!((stopped.taken_over, stopped.dropped.len()), (0, 3), "{}", stopped.markdown());
 }
 
-/// A folder like that of an earlier triage, of defects without a pattern: the reduced script of each, and whether it is confirmed.
-fn known_without_patterns(folder: &Path, defects: &[(&str, bool)]) -> PathBuf {
-    let known = folder.join("known");
-    for (number, &(script, is_confirmed)) in defects.iter().enumerate() {
-        let cluster = known.join(format!("{CLUSTERS}/{number:03}"));
-        fs::create_dir_all(&cluster).expect("a folder");
-        fs::write(cluster.join(names::REDUCED), script).expect("a file");
-        fs::write(cluster.join(if is_confirmed { progress::ISSUE } else { REPORT }), "").expect("a file");
-    }
-    known
-}
-
 #[test]
-fn a_confirmed_defect_without_a_pattern_is_known_by_its_reduced_script() {
+fn a_cause_is_known_by_its_triage_its_folder_its_reduced_script_or_any_script() {
     let folder = tempfile::tempdir().expect("a folder");
     let args = two_defects(folder.path());
     let first = triaged(&args, &Interrupt::new(), None).expect("a result");
-    let [one, other] = &first.defects[..] else { panic!("{}", first.markdown()) };
-    let known = vec![known_without_patterns(folder.path(), &[(&one.instance, true), (&other.instance, false)])];
-    let args = TriageRequest { known, ..args };
-    let again = triaged(&args, &Interrupt::new(), None).expect("a result");
-    let list = again.markdown();
-    assert_eq!(again.defects.iter().map(|defect| &defect.instance).collect::<Vec<_>>(), [&other.instance], "{list}");
-    assert!(list.contains(&format!("- {}: the same defect as the known ", one.members[0].name)), "{list}");
-
-    // The budget pays for one confirmation, and known defects need none.
-    let known = vec![known_without_patterns(folder.path(), &[(&one.instance, true), (&other.instance, true)])];
-    let (confirm_limit, budget) = (Some(Duration::from_mins(20)), Some(Duration::from_mins(100)));
-    let args = TriageRequest { known, confirm_limit, budget, out: folder.path().join("limited"), ..args };
-    let list = triaged(&args, &Interrupt::new(), None).expect("a result").markdown();
-    assert_eq!(list.matches("the same defect as the known").count(), 2, "{list}");
+    let number = first.defects.iter().find(|it| it.members[0].name == "suffix").expect("a defect").number;
+    let (cluster, other) = (args.out.join(format!("clusters/{number:03}")), folder.path().join("other.smt2"));
+    fs::write(&other, "(declare-fun y () String)(assert (not (str.suffixof \"cd\" y)))(check-sat)").expect("a file");
+    let named = [(args.out.clone(), 0), (cluster.join("reduced.smt2"), 1), (cluster, 1), (other, 1)];
+    for (known, left) in named {
+        let args = TriageRequest { known: vec![known], out: folder.path().join("again"), ..args.clone() };
+        let again = triaged(&args, &Interrupt::new(), None).expect("a result");
+        let is_known =
+            |it: &crate::triage::overview::Dropped| it.instance == "suffix" && it.reason.to_string().contains("known");
+        assert!(
+            again.defects.len() == left && again.dropped.iter().any(is_known),
+            "{:?}: {}",
+            args.known,
+            again.markdown()
+        );
+    }
 }
 
 #[test]
-fn no_more_is_reduced_than_the_budget_can_confirm() {
-    // A confirmation is reckoned at an hour; none is run.
-    for (minutes, defects) in [(100, 1), (150, 2)] {
-        let folder = tempfile::tempdir().expect("a folder");
-        let (confirm_limit, budget) = (Some(Duration::from_mins(20)), Some(Duration::from_mins(minutes)));
-        let args = TriageRequest { confirm_limit, budget, ..two_defects(folder.path()) };
-        let user = Interrupt::new();
-        let bench =
-            Bench::open(&args, &user, End { user: &user, begun: Instant::now(), deadline: None }).expect("solvers");
-        fs::create_dir_all(bench.reductions()).expect("a folder");
-        let (groups, _) = bench.peel_all(&gather::raws(&args).expect("scripts").0).expect("a result");
-        assert_eq!(groups.len(), defects, "in {minutes} minutes");
-    }
+fn nothing_is_taken_over_from_another_build_of_the_target() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let args = two_defects(folder.path());
+    assert_eq!(triaged(&args, &Interrupt::new(), None).expect("a result").defects.len(), 2);
+    solver(folder.path(), "endless", "echo sat");
+    assert!(triaged(&args, &Interrupt::new(), None).expect("a result").defects.is_empty());
+    assert!(!args.out.join("clusters/001").exists());
 }

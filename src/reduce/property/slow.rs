@@ -6,6 +6,7 @@
 
 mod lack;
 
+use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::time::Duration;
 
@@ -27,6 +28,8 @@ pub use lack::{not_quick, refusal};
 const FIRST_SHARE: u32 = 4;
 /// The shortest look: below it, starting the solver is a good part of its time.
 const SHORTEST_LOOK: Duration = Duration::from_millis(250);
+/// A look below that must still be so many times the reference's run.
+const LEAST_RATIO: f64 = 4.0;
 /// The margin of milestones: the target must be slow under this many fifths of the limit, so that none comes through
 /// that answers just after it.
 const MARGIN_FIFTHS: u32 = 6;
@@ -92,13 +95,32 @@ pub struct Slow<'a> {
     unsettled_looks: AtomicU32,
     /// Whether a new process was slow for the whole limit on any script.
     has_held: AtomicBool,
+    shortest_look: Duration,
+    /// With short looks: the reference's limit in them, fitted to its run on the first script that is slow.
+    reference_look: OnceLock<Duration>,
 }
 
 impl<'a> Slow<'a> {
     /// The property for these solvers.
     pub fn new(target: &'a dyn Prover, reference: &'a dyn Prover, settings: SlowSettings, meter: &'a Meter) -> Self {
         let share = AtomicU32::new(settings.look_share);
-        Slow { target, reference, settings, meter, share, unsettled_looks: AtomicU32::new(0), has_held: false.into() }
+        Slow {
+            target,
+            reference,
+            settings,
+            meter,
+            share,
+            unsettled_looks: AtomicU32::new(0),
+            has_held: false.into(),
+            shortest_look: SHORTEST_LOOK,
+            reference_look: OnceLock::new(),
+        }
+    }
+
+    /// Lets looks begin at this limit, for a caller that knows what a trivial script costs.
+    pub(crate) fn with_looks_of(self, shortest_look: Duration) -> Self {
+        let share = AtomicU32::new(self.settings.limit.div_duration_f64(shortest_look).ceil() as u32);
+        Slow { share, shortest_look, ..self }
     }
 
     /// The reference's run, with its check of its own model if `checked`.
@@ -183,18 +205,28 @@ impl<'a> Slow<'a> {
         Ok(slow)
     }
 
-    /// Whether the reference answers at once, and as it must.
-    fn reference_answers(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<bool, OracleError> {
-        let timed = self.run_reference(rigour.prover(self.reference, interrupt), script, false, interrupt)?;
+    /// The reference's CPU seconds, if it answers at once and as it must.
+    fn reference_answers(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        interrupt: &Interrupt,
+    ) -> Result<Option<f64>, OracleError> {
+        let short = self.reference_look.get().copied().filter(|_| rigour == Rigour::Look);
+        let question =
+            Question { script, seed: None, limit: short.unwrap_or(self.settings.reference_limit), check_model: false };
+        let timed = rigour.prover(self.reference, interrupt).ask(&question, interrupt)?.timed;
+        self.meter.add(&timed, false);
         let limit = self.settings.reference_limit * REFERENCE_SHARE;
         if !is_quick(&timed, limit) || self.settings.status.as_ref().is_some_and(|status| *status != timed.answer) {
-            return Ok(false);
+            return Ok(None);
         }
         if rigour == Rigour::Whole && self.settings.check_models && timed.answer == Answer::Sat {
             // A check that comes to no end, or crashes, as CVC4's may, refutes nothing.
-            return Ok(!matches!(self.ask_reference(script, true, interrupt)?.answer, Answer::InvalidModel(_)));
+            let is_refuted = matches!(self.ask_reference(script, true, interrupt)?.answer, Answer::InvalidModel(_));
+            return Ok((!is_refuted).then_some(timed.cpu_seconds));
         }
-        Ok(true)
+        Ok(Some(timed.cpu_seconds))
     }
 
     /// Whether more than a look has shown the property of any script.
@@ -205,18 +237,17 @@ impl<'a> Slow<'a> {
     /// The limit of a look at the target, CPU time.
     pub fn look(&self) -> Duration {
         let part = self.settings.limit / self.share.load(Ordering::Relaxed).max(1);
-        part.max(SHORTEST_LOOK).min(self.settings.limit)
+        part.max(self.shortest_look).min(self.settings.limit)
     }
 }
 
 impl Property for Slow<'_> {
     fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
         // The reference is asked first: it always answers soon, or the script is of no use.
-        if !self.reference_answers(script, rigour, interrupt)? {
-            return Ok(Judgement::Fails);
-        }
+        let Some(seconds) = self.reference_answers(script, rigour, interrupt)? else { return Ok(Judgement::Fails) };
+        let beyond_reference = Duration::from_secs_f64(LEAST_RATIO * seconds).min(SHORTEST_LOOK);
         let limit = match rigour {
-            Rigour::Look => self.look(),
+            Rigour::Look => self.look().max(beyond_reference),
             Rigour::Whole => self.settings.limit * MARGIN_FIFTHS / 5,
             Rigour::Input => self.settings.limit,
         };
@@ -224,6 +255,10 @@ impl Property for Slow<'_> {
         let timed = self.run_target(rigour.prover(self.target, interrupt), &question, interrupt)?;
         if !ran_out(&timed, limit) {
             return Ok(if timed.answer.is_solved() { Judgement::TargetAnswers } else { Judgement::Fails });
+        }
+        if self.shortest_look < SHORTEST_LOOK {
+            let fitted = Duration::from_secs_f64(2.0 * seconds) + self.shortest_look / 4;
+            self.reference_look.get_or_init(|| fitted.min(self.settings.reference_limit));
         }
         match rigour {
             Rigour::Look => self.unsettled_looks.fetch_add(1, Ordering::Relaxed),

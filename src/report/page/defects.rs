@@ -50,7 +50,7 @@ fn write_all(out: &mut String, study: &Study) {
     let _ = writeln!(
         out,
         "<p>A <em>candidate</em> is an instance that the target could not answer within the search limit while the \
-         reference answered within a tenth of it; a <em>defect</em> is a candidate that was confirmed by repeated runs at a higher limit and \
+         reference answered within a tenth of it; a <em>defect</em> is a candidate that was confirmed at a higher limit and \
          with a verified answer. The most severe come first: confirmed ones, then by the ratio of times (a lower bound, \u{2265}, where the target ran \
          out of time), then the simplest. Times are CPU time at the highest limit at which the instance was run. Click a column to sort by \
          it; the whole list is in <a href=\"plots/defects.csv\">defects.csv</a>.</p>"

@@ -1,35 +1,30 @@
-//! The distinct defects that the runs' triages came to: the reduced instance first, the raw one folded.
+//! The defects of all runs, each cause once: the reduced script first, the script as it was found folded.
 
 use std::fmt::Write;
 
 use super::defects::copyable;
 use super::smt;
 use super::table::{Cell, table};
+use crate::report::causes::{self, Reported};
 use crate::report::escape::{escape, prose};
 use crate::report::figure::scale::grouped;
 use crate::report::plots::count;
-use crate::report::study::{Distinct, Run, Study};
+use crate::report::study::Study;
 
-/// Distinct defects that a page shows.
+/// Defects that a page shows, and names of their scripts.
 const SHOWN: usize = 100;
 
-const HEADINGS: [&str; 7] = ["defect", "run", "class", "times slower", "complexity", "instances", "probably"];
+const HEADINGS: [&str; 5] = ["defect", "run", "class", "times slower", "instances"];
 
-/// Writes the distinct defects of all runs; nothing if no run was triaged. Says whether there was a triage.
+/// Writes the defects, if any run has grouped its candidates, and says whether one has.
 pub(super) fn write(out: &mut String, study: &Study) -> bool {
-    if study.runs().all(|run| run.triaged.is_none()) {
+    if study.runs().all(|run| run.triaged.is_none() && run.causes.is_empty()) {
         return false;
     }
-    let found: Vec<(&Run, &Distinct)> = study
-        .runs()
-        .flat_map(|run| run.triaged.iter().flat_map(|triaged| &triaged.defects).map(move |defect| (run, defect)))
-        .collect();
-    out.push_str("<h3>Distinct defects</h3>\n");
-    let confirmed = found.iter().filter(|(_, defect)| defect.is_confirmed()).count();
+    let found = causes::of(study);
     let _ = writeln!(
         out,
-        "<p>{}, {confirmed} confirmed: the instances that runs found, reduced, and put together where the reduced forms are equal \
-         up to names and literals. <code>triage/clusters</code> in a run's directory has a report of each.</p>",
+        "<h3>Distinct defects</h3>\n<p>{}, one for each confirmed cause. Each has a report under its number in its run's directory.</p>",
         count(found.len(), "distinct defect")
     );
     let stopped = study.runs().filter(|run| run.triaged.as_ref().is_some_and(|triaged| triaged.stopped.is_some()));
@@ -41,34 +36,43 @@ pub(super) fn write(out: &mut String, study: &Study) -> bool {
         let _ = writeln!(out, "<p>The first {SHOWN} are shown.</p>");
     }
     if !found.is_empty() {
-        let rows = found.into_iter().take(SHOWN).map(|(run, defect)| (cells(run, defect), Some(below(defect))));
-        table(out, &HEADINGS, rows);
+        table(out, &HEADINGS, found.iter().take(SHOWN).map(|cause| (cells(cause), Some(below(cause)))));
     }
     true
 }
 
-fn cells(run: &Run, defect: &Distinct) -> Vec<Cell> {
-    let ratio = defect.severity.ratio;
+fn cells(cause: &[Reported<'_>]) -> Vec<Cell> {
+    let Reported { run, number, triaged, .. } = cause[0];
+    let ratio = triaged.map_or(0.0, |it| it.severity.ratio);
     let times = if ratio > 0.0 { format!(">\u{202f}{}", grouped(ratio, 0)) } else { "\u{2013}".to_owned() };
-    let like = defect.like.as_ref().map_or_else(String::new, |like| format!("{:03}", like.number));
+    let members = |it: &Reported<'_>| it.cause.map(|it| it.joined.len()).or(it.triaged.map(|it| it.members.len()));
     vec![
-        Cell::tight(&format!("{:03}", defect.number)),
+        Cell::tight(&format!("{number:03}")),
         Cell::text(&run.label),
-        Cell::tight(defect.label()),
+        Cell::tight(triaged.map_or("confirmed", |it| it.label())),
         Cell::number(&times, ratio),
-        Cell::count(defect.severity.complexity),
-        Cell::count(defect.members.len() as u64),
-        Cell::tight(&like),
+        Cell::count(cause.iter().map(|it| members(it).unwrap_or(1) as u64).sum()),
     ]
 }
 
-fn below(defect: &Distinct) -> String {
+fn below(cause: &[Reported<'_>]) -> String {
     let mut out = String::new();
-    copyable(&mut out, "smt", &smt::highlight(&defect.instance));
+    if let Some(cause) = cause[0].cause {
+        let stuck =
+            cause.function.as_ref().map(|name| format!(" The solver is stuck in <code>{}</code>.", escape(name)));
+        let _ = write!(out, "<p>Cause: {}.{}</p>", prose(&cause.summary), stuck.unwrap_or_default());
+    }
+    copyable(&mut out, "smt", &smt::highlight(cause[0].script));
+    for Reported { run, number, script, .. } in &cause[1..] {
+        let _ = write!(out, "<details><summary>also defect {number:03} of {}</summary>", escape(&run.label));
+        copyable(&mut out, "smt", &smt::highlight(script));
+        out.push_str("</details>");
+    }
+    let Some(defect) = cause[0].triaged else { return out };
     if let Some(like) = &defect.like {
         let _ = write!(out, "<p>Probably the same as {:03}: {}.</p>", like.number, prose(&like.because));
     }
-    let names: Vec<&str> = defect.members.iter().map(|member| member.name.as_str()).collect();
+    let names: Vec<&str> = defect.members.iter().take(SHOWN).map(|member| member.name.as_str()).collect();
     let _ = write!(out, "<details><summary>as it was found</summary><p>Found as {}.</p>", escape(&names.join(", ")));
     match &defect.found {
         Some(found) => copyable(&mut out, "smt", &smt::highlight(found)),

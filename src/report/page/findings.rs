@@ -28,9 +28,9 @@ pub(super) fn write(out: &mut String, study: &Study) {
     }
     let _ = writeln!(
         out,
-        "<p>Met by the way, judged after the run, and made small: {}. <code>hunt/findings</code> in a run's directory has the \
+        "<p>The suspicious scripts were judged and reduced after the search: {}. <code>hunt/findings</code> in a run's directory has the \
          evidence.</p>",
-        count(found.len(), "defect")
+        count(found.len(), "finding")
     );
     if found.len() > SHOWN {
         let _ = writeln!(out, "<p>The first {SHOWN} are shown.</p>");

@@ -5,6 +5,7 @@ use std::fmt::Write;
 
 use super::table::{Cell, table};
 use crate::experiment::statistics::median;
+use crate::report::causes;
 use crate::report::defects::of_runs;
 use crate::report::escape::escape;
 use crate::report::figure::scale::{grouped, short};
@@ -18,6 +19,7 @@ const LOW_SOLVER_SHARE: f64 = 0.8;
 
 /// Writes the strip.
 pub(super) fn write(out: &mut String, study: &Study) {
+    let _ = writeln!(out, "<p><b>{}</b></p>", escape(&sentence(study)));
     out.push_str("<div class=\"cards\">");
     for (number, label, note) in numbers(study) {
         let _ = write!(
@@ -52,11 +54,10 @@ fn numbers(study: &Study) -> Vec<(String, String, String)> {
     let unfinished = study.runs().filter(|run| !run.is_finished()).count();
     let evaluations: usize = study.runs().map(|run| run.sums.count).sum();
     let invalid: usize = study.runs().map(|run| run.sums.invalid).sum();
-    let (mut confirmed, mut candidates, mut refuted) = (0, 0, 0);
+    let (confirmed, mut candidates, mut refuted) = (causes::of(study).len(), 0, 0);
     for arm in &study.arms {
         let (found, not) = of_runs(&arm.runs);
         refuted += not;
-        confirmed += found.iter().filter(|one| one.is_confirmed()).count();
         candidates += found.iter().filter(|one| !one.is_confirmed()).count();
     }
     let results: Vec<_> = study.runs().flat_map(Run::results).collect();
@@ -74,10 +75,9 @@ fn numbers(study: &Study) -> Vec<(String, String, String)> {
         ),
         (whole(evaluations), plural(evaluations, "evaluation"), format!("{} invalid", whole(invalid))),
     ];
-    cards.extend(distinct(study));
     cards.extend([
         (whole(confirmed), plural(confirmed, "confirmed defect"), format!("{} refuted", whole(refuted))),
-        (whole(candidates), plural(candidates, "candidate"), "not confirmed".into()),
+        (whole(candidates), plural(candidates, "candidate"), "of those causes, or not confirmed".into()),
         (
             format!("{timeouts}/{}", results.len()),
             "timeouts in result sets".into(),
@@ -98,16 +98,23 @@ fn numbers(study: &Study) -> Vec<(String, String, String)> {
     cards
 }
 
-/// What the runs' triages came to, if there were any.
-fn distinct(study: &Study) -> Option<(String, String, String)> {
-    let triaged: Vec<_> = study.runs().filter_map(|run| run.triaged.as_ref()).collect();
-    if triaged.is_empty() {
-        return None;
-    }
-    let defects = || triaged.iter().flat_map(|triaged| &triaged.defects);
-    let count = defects().count();
-    let confirmed = defects().filter(|defect| defect.is_confirmed()).count();
-    Some((grouped(count as f64, 0), plural(count, "distinct defect"), format!("{confirmed} confirmed")))
+/// How many things there are to fix.
+fn sentence(study: &Study) -> String {
+    let slow = match causes::of(study).len() {
+        0 => "no confirmed performance defect".to_owned(),
+        count => format!("{count} confirmed {}", plural(count, "performance defect")),
+    };
+    let findings = study.runs().flat_map(|run| run.findings.iter().flatten()).map(|finding| &finding.defect);
+    let wrong: Vec<_> = findings.filter(|it| it.like.is_none() && it.kind.is_wrong()).collect();
+    let whose =
+        Vec::from_iter(wrong.iter().flat_map(|it| it.solvers.iter().cloned()).collect::<BTreeSet<_>>()).join(", ");
+    let wrong = match wrong.len() {
+        0 => "no wrong answer was confirmed".to_owned(),
+        1 => format!("1 wrong answer, model or crash was found, in {whose}"),
+        count => format!("{count} wrong answers, models or crashes were found, in {whose}"),
+    };
+    let targets = study.distinct(|run| run.config.target.clone());
+    format!("{} {} {slow}; {wrong}.", targets.join(" and "), if targets.len() == 1 { "has" } else { "have" })
 }
 
 fn plural(count: usize, noun: &str) -> String {

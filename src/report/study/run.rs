@@ -7,16 +7,18 @@ use super::evaluations::{Evaluations, Sums, is_sampled};
 use super::instance_in;
 use super::triaged::Triaged;
 use crate::config::{Config, Screening, Settings};
+use crate::defects::views::{CLUSTERS, causes_in};
 use crate::evaluate::runtime::{is_solved_as_recorded, ran_out_as_recorded};
 use crate::experiment::Discovery;
 use crate::hunt::outcome::{Defect, Outcome, names as hunt_names};
-use crate::record::format::{Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary};
+use crate::record::format::{DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary};
 use crate::record::{
     RecordedDefect, names, read_defects, read_environment, read_json, read_members, read_rows, read_screening,
     read_summary, version,
 };
 use crate::report::error::ReportError;
 use crate::solver::answer::Answer;
+use crate::triage::cause::CauseReport;
 
 /// A run as it is recorded so far.
 #[derive(Clone, Debug)]
@@ -58,6 +60,10 @@ pub struct Run {
     pub(in crate::report) stride: u32,
     /// How it screened its scripts.
     pub(in crate::report) screening: Screening,
+    /// Whether its defects are those of its triage and not of `defects/`: in experiments, and in formats 1 and 2.
+    pub(in crate::report) counts_by_triage: bool,
+    /// By the number of the defect.
+    pub(in crate::report) causes: std::collections::BTreeMap<usize, CauseReport>,
 }
 
 /// A finding of a run's hunt.
@@ -110,7 +116,13 @@ impl Run {
         // A run that goes on keeps the results of its last stop until it ends; they are not those of its evaluations.
         let summary = summary.filter(|summary| summary.evaluations == sums.count as u64);
         let is_over = summary.is_some();
+        let triage = root.join(names::TRIAGE);
+        let triaged = Triaged::read(&triage)?;
+        let has_defects = defects.iter().any(|it| it.record.state == DefectState::Confirmed);
+        let counts_by_triage = triaged.is_some() && !(has_defects && root.join(names::STORE).is_file());
         Ok(Run {
+            counts_by_triage,
+            causes: causes_in(&if counts_by_triage { triage.join(CLUSTERS) } else { root.join(names::DEFECTS) }),
             root: root.to_owned(),
             label,
             config,
@@ -128,7 +140,7 @@ impl Run {
             result_set: read_rows(&root.join(names::RESULT_SET))?,
             defects,
             findings: findings(&root.join(names::HUNT))?,
-            triaged: Triaged::read(&root.join(names::TRIAGE))?,
+            triaged,
             discovery: root.join(names::TRIAGED).is_file().then(|| Discovery::read(root)).transpose()?,
         })
     }

@@ -1,0 +1,189 @@
+//! Which candidates share a cause. This is a function of the stored facts: it runs no solver, and a new witness can correct it.
+
+use std::collections::BTreeMap;
+
+use super::signature::{Signature, listed};
+use super::store::Entry;
+use crate::explain::stacks::likeness;
+use crate::triage::cause::{Certainty, Joined};
+
+/// Two witnesses whose sampled stacks are at least so alike are stuck in the same code.
+const ALIKE: f64 = 0.5;
+/// The same for two that share no operator.
+const VERY_ALIKE: f64 = 0.6;
+
+/// Why a candidate belongs to a cause, from the weakest reason to the strongest.
+#[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
+pub(super) enum Link {
+    /// It needs the operators of a witness that was joined by its stacks.
+    Witness,
+    /// Its stacks are so alike.
+    Stacks(f64),
+    /// The pattern of a witness occurs in it.
+    Pattern,
+    /// It needs the cause's operators. With the likeness of the stacks, if both were sampled.
+    Operators(Option<f64>),
+    KnownLimit,
+    Rewrite,
+    /// It equals a witness up to names and literals.
+    Shape,
+    First,
+}
+
+/// One cause and its candidates.
+#[derive(Clone, Debug)]
+pub(crate) struct Cause {
+    /// What its candidates share.
+    pub(crate) key: Option<Signature>,
+    /// The reduced candidates, the most exact first.
+    pub(super) witnesses: Vec<(usize, Link)>,
+    /// The candidates that were not reduced.
+    pub(super) attributed: Vec<(usize, Link)>,
+    /// The witness that is reported: the first confirmed one, else the first that is not refuted.
+    pub(crate) best: usize,
+    /// The lowest number of its witnesses.
+    pub(crate) number: Option<u32>,
+    /// A candidate from `--known` that has this cause.
+    pub(super) known: Option<usize>,
+}
+
+impl Cause {
+    pub(super) fn members(&self) -> impl Iterator<Item = (usize, Link)> {
+        self.witnesses.iter().chain(&self.attributed).copied()
+    }
+
+    /// `rewrites` is the number of causes that are missing rewrites.
+    fn link(&self, entry: &Entry, entries: &[Entry], rewrites: usize) -> Option<Link> {
+        let witnesses = || self.witnesses.iter().map(|&(id, _)| &entries[id]);
+        let by_pattern = || {
+            let mut patterns = witnesses().filter_map(|witness| witness.pattern.as_ref());
+            patterns.any(|(_, pattern)| pattern.occurs(entry.script())).then_some(Link::Pattern)
+        };
+        let stacks = || {
+            let ours = &entry.reduced.as_ref()?.stacks;
+            witnesses().take(8).filter_map(|it| likeness(ours, &it.reduced.as_ref()?.stacks)).reduce(f64::max)
+        };
+        if witnesses().any(|witness| witness.shape == entry.shape) {
+            return Some(Link::Shape);
+        }
+        let (Some(key), Some(signature)) = (&self.key, entry.signature()) else { return by_pattern() };
+        if key.known_limit || signature.known_limit {
+            (key.known_limit == signature.known_limit).then_some(Link::KnownLimit)
+        } else if !signature.missing_rewrites.is_empty() {
+            (!signature.missing_rewrites.is_disjoint(&key.missing_rewrites)).then_some(Link::Rewrite)
+        } else if !key.missing_rewrites.is_empty() && !entry.found.is_known {
+            // A solver also rewrites the terms that it makes during its search. Of several missing rewrites, any may do that.
+            (rewrites == 1 && key.operators.iter().any(|it| signature.leads_to(it))).then(|| Link::Operators(stacks()))
+        } else if key.operators.is_disjoint(&signature.operators) {
+            // Two versions differ in few places, so the same loop is more likely one change than two.
+            let is_like = |it: &Signature| !it.operators.is_empty() && it.operators.is_subset(&signature.operators);
+            let like_one = || {
+                (entry.reduced.is_none() && witnesses().filter_map(Entry::signature).any(is_like))
+                    .then_some(Link::Witness)
+            };
+            let by_stacks = || stacks().filter(|alike| signature.regression && *alike >= VERY_ALIKE).map(Link::Stacks);
+            by_pattern().or_else(by_stacks).or_else(like_one)
+        } else if key.operators.is_subset(&signature.operators) {
+            Some(Link::Operators(stacks()))
+        } else {
+            by_pattern().or_else(|| stacks().filter(|alike| *alike >= ALIKE).map(Link::Stacks))
+        }
+    }
+
+    /// A link in words.
+    pub(super) fn joined(&self, link: Link) -> Joined {
+        let operators = self.key.as_ref().map(|key| listed(&key.operators)).unwrap_or_default();
+        let (certainty, because) = match link {
+            Link::First => (Certainty::High, "the others are compared with it".to_owned()),
+            Link::Shape => (Certainty::High, "it equals a witness up to names and literals".to_owned()),
+            Link::Rewrite => (Certainty::High, format!("the reference's rewrite of {operators} makes it quick")),
+            Link::KnownLimit => (Certainty::Medium, "it needs a wide multiplication or division".to_owned()),
+            Link::Pattern => (Certainty::Medium, "the learned pattern occurs in it".to_owned()),
+            Link::Operators(None) => (Certainty::Low, format!("it needs {operators}")),
+            Link::Operators(Some(alike)) => (
+                if alike >= ALIKE { Certainty::Medium } else { Certainty::Low },
+                format!("it needs {operators}; its stacks agree to {:.0} %", 100.0 * alike),
+            ),
+            Link::Witness => (Certainty::Low, "it needs the operators of another witness".to_owned()),
+            Link::Stacks(alike) => (Certainty::Low, format!("its stacks agree to {:.0} %", 100.0 * alike)),
+        };
+        Joined { because, certainty }
+    }
+}
+
+/// All causes.
+#[derive(Debug, Default)]
+pub(super) struct Grouping {
+    pub(super) causes: Vec<Cause>,
+    cause_of: BTreeMap<usize, usize>,
+}
+
+impl Grouping {
+    pub(super) fn cause_of(&self, id: usize) -> Option<&Cause> {
+        self.cause_of.get(&id).map(|&index| &self.causes[index])
+    }
+
+    /// Takes in new facts about these candidates. Only a fact about a witness or a member can change the others.
+    pub(super) fn update(&mut self, entries: &[Entry], changed: &[usize]) {
+        if changed.iter().any(|id| entries[*id].is_witness() || self.cause_of.contains_key(id)) {
+            *self = Grouping::of_witnesses(entries);
+            (0..entries.len()).for_each(|id| self.attribute(id, entries));
+        } else {
+            changed.iter().for_each(|&id| self.attribute(id, entries));
+        }
+    }
+
+    /// The most exact witnesses come first and start the causes, so that a vague one cannot join two of them.
+    fn of_witnesses(entries: &[Entry]) -> Self {
+        let mut witnesses: Vec<usize> = (0..entries.len()).filter(|&id| entries[id].is_witness()).collect();
+        witnesses.sort_by_key(|&id| (entries[id].signature().map(Signature::vagueness), entries[id].tokens, id));
+        let mut grouping = Grouping::default();
+        for id in witnesses {
+            let signature = entries[id].signature();
+            let (index, link) = grouping.nearest(&entries[id], entries).unwrap_or_else(|| {
+                let (key, witnesses, attributed) = (signature.map(Signature::key), Vec::new(), Vec::new());
+                grouping.causes.push(Cause { key, witnesses, attributed, best: id, number: None, known: None });
+                (grouping.causes.len() - 1, Link::First)
+            });
+            let cause = &mut grouping.causes[index];
+            if let (Link::Stacks(_), Some(key), Some(signature)) = (link, &mut cause.key, signature)
+                && !key.operators.is_disjoint(&signature.operators)
+            {
+                key.operators.retain(|operator| signature.operators.contains(operator));
+            }
+            let doubt = |entry: &Entry| (!entry.is_confirmed(), entry.judged.as_ref().is_some_and(|it| it.refutes()));
+            if doubt(&entries[id]) < doubt(&entries[cause.best]) {
+                cause.best = id;
+            }
+            cause.number = cause.number.into_iter().chain(entries[id].number).min();
+            cause.known = cause.known.or(entries[id].found.is_known.then_some(id));
+            cause.witnesses.push((id, link));
+            grouping.cause_of.insert(id, index);
+        }
+        grouping
+    }
+
+    fn attribute(&mut self, id: usize, entries: &[Entry]) {
+        let entry = &entries[id];
+        if entry.narrowed.is_some()
+            && entry.dismissed.is_none()
+            && !self.cause_of.contains_key(&id)
+            && let Some((index, link)) = self.nearest(entry, entries)
+        {
+            self.causes[index].attributed.push((id, link));
+            self.cause_of.insert(id, index);
+        }
+    }
+
+    /// The cause with the strongest link; among equals a known one, else the first.
+    fn nearest(&self, entry: &Entry, entries: &[Entry]) -> Option<(usize, Link)> {
+        let rewrites = self.causes.iter().flat_map(|it| &it.key).filter(|it| !it.missing_rewrites.is_empty()).count();
+        let links = self
+            .causes
+            .iter()
+            .enumerate()
+            .filter_map(|(index, cause)| Some((index, cause.link(entry, entries, rewrites)?)));
+        let strength = |(index, link): (usize, Link)| (link, self.causes[index].known.is_some());
+        links.reduce(|best, next| if strength(next) > strength(best) { next } else { best })
+    }
+}

@@ -1,0 +1,79 @@
+//! Changes of a script that test what it needs: an operator is masked by variables, or hidden from rewriters.
+
+use rustc_hash::FxHashMap;
+
+use super::signature::{Operators, applications, operator_of};
+use crate::operator::declarations::{assertion_point, declare, taken_names, tidy, untaken_name};
+use crate::smtlib::script::{Command, Script};
+use crate::smtlib::signature::table;
+use crate::smtlib::sort::Sort;
+use crate::smtlib::term::{TermId, Terms};
+
+/// The script with these terms of its assertions replaced.
+pub(super) fn replaced(mut script: Script, by: &FxHashMap<TermId, TermId>) -> Script {
+    let Script { commands, terms } = &mut script;
+    for command in commands {
+        if let Command::Assert(root) = command {
+            *root = terms.substitute(*root, |_, term| by.get(&term).copied());
+        }
+    }
+    tidy(&mut script);
+    script.compacted()
+}
+
+/// The script with a fresh variable for each application of `operator` that it asserts; `None` if there is none.
+pub(super) fn masked(script: &Script, operator: &str) -> Option<Script> {
+    let (mut masked, mut taken, mut variables) = (script.clone(), taken_names(script), FxHashMap::default());
+    for term in script.terms.subterms(script.assertions()) {
+        if operator_of(&script.terms, term) == Some(operator) && script.terms.is_closed(term) {
+            let (name, sort) = (untaken_name(|name| taken.contains(&name)), script.terms.sort(term));
+            taken.insert(name);
+            declare(&mut masked, name, sort);
+            variables.insert(term, masked.terms.constant(name, sort));
+        }
+    }
+    (!variables.is_empty()).then(|| replaced(masked, &variables))
+}
+
+/// An equivalent script in which no rewriter sees the arguments of `operator`. Each is a fresh variable, and only the search
+/// finds out that this equals the argument: the equation is asserted once for each value of a fresh Boolean.
+pub(super) fn hidden(script: &Script, operator: &str) -> Option<Script> {
+    let (mut out, mut taken) = (script.clone(), taken_names(script));
+    let mut fresh = |out: &mut Script, sort| {
+        let name = untaken_name(|name| taken.contains(&name));
+        taken.insert(name);
+        declare(out, name, sort);
+        out.terms.constant(name, sort)
+    };
+    let (mut by, switch) = (FxHashMap::default(), fresh(&mut out, Sort::BOOL));
+    let cases = [switch, applied(&mut out.terms, "not", &[switch])?];
+    for (term, _) in applications(script).filter(|&(term, name)| name == operator && script.terms.is_closed(term)) {
+        let mut arguments = script.terms.arguments(term).to_vec();
+        for argument in arguments.iter_mut().filter(|argument| script.terms.sort(**argument) != Sort::REGLAN) {
+            let variable = fresh(&mut out, script.terms.sort(*argument));
+            let equation = applied(&mut out.terms, "=", &[variable, std::mem::replace(argument, variable)])?;
+            for case in cases {
+                let (clause, place) = (applied(&mut out.terms, "or", &[case, equation])?, assertion_point(&out));
+                out.commands.insert(place, Command::Assert(clause));
+            }
+        }
+        by.insert(term, out.terms.with_arguments(term, &arguments));
+    }
+    Some(replaced(out, &by))
+}
+
+/// The application of an operator, if it takes these arguments.
+pub(super) fn applied(terms: &mut Terms, name: &str, arguments: &[TermId]) -> Option<TermId> {
+    let sorts: Vec<Sort> = arguments.iter().map(|&argument| terms.sort(argument)).collect();
+    let (operator, sort) = table().resolve(name, &[], &sorts).ok()?;
+    Some(terms.apply(operator, arguments, sort))
+}
+
+/// The script with one operator masked of each set that it has whole; `None` if it has none.
+pub(crate) fn without_cause(script: &Script, avoided: &[Operators]) -> Option<Script> {
+    avoided.iter().fold(None, |without, operators| {
+        let script = without.as_ref().unwrap_or(script);
+        let has_all = operators.iter().all(|operator| applications(script).any(|(_, name)| name == operator));
+        operators.first().filter(|_| has_all).and_then(|operator| masked(script, operator)).or(without)
+    })
+}

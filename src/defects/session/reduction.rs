@@ -1,0 +1,128 @@
+//! Reduces a narrowed candidate without letting it slip to another cause, and samples the result's stacks.
+
+use std::time::Duration;
+
+use super::Session;
+use super::narrowing::looks_slow;
+use crate::defects::event::{Dismissal, Fact, Form, Reduced, Stored};
+use crate::defects::examine::Work;
+use crate::defects::signature::Operators;
+use crate::defects::store::Entry;
+use crate::evaluate::runtime::ran_out;
+use crate::known::Modulo;
+use crate::oracle::OracleError;
+use crate::oracle::references::as_read;
+use crate::reduce::property::{Judgement, Property, Rigour};
+use crate::reduce::{Ended, Reduction, reduce};
+use crate::smtlib::script::Script;
+use crate::solver::process::Interrupt;
+
+/// CPU time for which a witness is sampled. It does not depend on the limit, so that stacks of different runs compare.
+const SAMPLED: Duration = Duration::from_millis(250);
+
+impl Session {
+    /// The reduced form or a dismissal. After an interrupt it is a narrowed form, from which the next reduction goes on.
+    pub(super) fn reduced(&self, entry: &Entry, work: &Work<'_>) -> Result<Option<Fact>, OracleError> {
+        let cores = self.cores(work, &|| false);
+        let slow = self.slow(&cores)?;
+        let mut result = self.reduction(entry.script(), entry, work)?;
+        // Narrowing relies on quick checks, which may have misled it.
+        if result.is_err()
+            && entry.reduced.is_none()
+            && entry.found.script.0.tokens() != entry.script().tokens()
+            && let Ok(whole) = self.opened(entry, &slow, work)?
+        {
+            result = self.reduction(&whole, entry, work)?;
+        }
+        let Reduction { script, ended, unsure, nearest, .. } = match result {
+            Ok(reduction) => reduction,
+            Err(why) => return Ok(entry.reduced.is_none().then_some(Fact::Dismissed(why))),
+        };
+        if work.interrupt.is_set() {
+            let script = Stored(unsure.map_or(script, |(reached, _)| reached));
+            return Ok(Some(Fact::Narrowed(Box::new(Form { script, signature: entry.signature().cloned() }))));
+        }
+        let (_, missing_rewrites) = self.missing_rewrites(script.clone(), &|it| looks_slow(&slow, it, work), work)?;
+        let on_target = (self.target.solver(), &as_read(&script, &self.target).text[..]);
+        let stacks = self.sampler.sample(on_target, SAMPLED.min(cores.limit), &work.meter, work.interrupt)?;
+        let signature = Some(self.signature(&script, missing_rewrites, work)?);
+        Ok(Some(Fact::Reduced(Box::new(Reduced {
+            form: Form { script: Stored(script), signature },
+            unfinished: ended != Ended::Fixpoint,
+            nearest: nearest.map(Stored),
+            widened: None,
+            stacks: stacks.map(|stacks| stacks.shares()).unwrap_or_default(),
+        }))))
+    }
+
+    fn reduction(
+        &self,
+        script: &Script,
+        entry: &Entry,
+        work: &Work<'_>,
+    ) -> Result<Result<Reduction, Dismissal>, OracleError> {
+        let is_over = || work.is_over();
+        let cores = self.cores(work, &is_over);
+        let slow = self.slow(&cores)?;
+        // The ladder's last step is shorter than the limit, and the reduction of a script that is answered would be in vain.
+        if entry.found.individual.is_some() {
+            let run = slow.screen_target(script, None, cores.limit, work.interrupt)?;
+            if run.answer.is_solved() && !ran_out(&run, cores.limit) {
+                return Ok(Err(Dismissal::Answered));
+            }
+        }
+        let differing = self.differing_operators(script, work)?;
+        let needs_one = entry.signature().is_some_and(|it| !it.missing_rewrites.is_disjoint(&differing));
+        let narrowed = entry.signature().filter(|it| it.sufficient && script == entry.script());
+        let sufficient = narrowed.map(|it| &it.missing_rewrites);
+        let same_cause = SameRewrites { slow: &slow, session: self, work, differing, needs_one, sufficient };
+        let property = Modulo { property: &same_cause, known: &self.known };
+        Ok(match reduce(script, &property, &cores.plan(), &|_, _, _| {}, work.interrupt)? {
+            Some(reduction) => Ok(reduction),
+            None => Err(match self.known.iter().find(|pattern| pattern.occurs(script)) {
+                Some(pattern) => Dismissal::Known(pattern.name.to_string()),
+                None => Dismissal::Unfit(slow.lack(script, work.interrupt)?),
+            }),
+        })
+    }
+}
+
+/// Being slow without a rewrite difference that the input lacks. A reducer puts in literals, and so readily meets new ones.
+struct SameRewrites<'a> {
+    slow: &'a dyn Property,
+    session: &'a Session,
+    work: &'a Work<'a>,
+    /// The operators at which target and reference simplify the input differently.
+    differing: Operators,
+    /// Whether one of them is its cause.
+    needs_one: bool,
+    /// The missing rewrite that is all that the input needs, if there is one.
+    sufficient: Option<&'a Operators>,
+}
+
+impl Property for SameRewrites<'_> {
+    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+        let differing = self.session.differing_operators(script, self.work)?;
+        if !differing.is_subset(&self.differing) || (self.needs_one && differing.is_empty()) {
+            return Ok(Judgement::Fails);
+        }
+        Ok(match (self.slow.judge(script, rigour, interrupt)?, self.sufficient.filter(|_| rigour == Rigour::Look)) {
+            (Judgement::Holds, Some(rewrite)) if !self.session.is_sufficient(script, rewrite, self.work)? => {
+                Judgement::Fails
+            }
+            (judgement, _) => judgement,
+        })
+    }
+
+    fn is_provisional(&self) -> bool {
+        self.slow.is_provisional()
+    }
+
+    fn is_milestone_due(&self) -> bool {
+        self.slow.is_milestone_due()
+    }
+
+    fn distrust(&self) {
+        self.slow.distrust();
+    }
+}

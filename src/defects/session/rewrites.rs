@@ -1,0 +1,202 @@
+//! Rewrites that the target lacks and another version of it has. Both are asked to `simplify` each subterm. A difference is a
+//! cause if the target is quick on the script with the reference's result.
+
+use std::collections::BTreeMap;
+use std::fmt::Write;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use super::Session;
+use super::narrowing::IsSlow;
+use crate::defects::examine::{Examine, Work};
+use crate::defects::masking::{applied, hidden, replaced};
+use crate::defects::signature::{Operators, operator_of};
+use crate::evaluate::runtime::ran_out;
+use crate::evaluate::written::text_for;
+use crate::operator::declarations::tidy;
+use crate::operator::normal::{Opening, opened};
+use crate::oracle::OracleError;
+use crate::oracle::prover::{Prover, Question};
+use crate::smtlib::dialect::Dialect;
+use crate::smtlib::parser::{ParseOptions, parse};
+use crate::smtlib::printer::{PrintOptions, print, print_term};
+use crate::smtlib::script::{Command, Script};
+use crate::smtlib::sort::Sort;
+use crate::smtlib::term::{Head, TermId};
+use crate::solver::answer::Answer;
+use crate::solver::installed::Solver;
+use crate::solver::process::Limits;
+
+/// Each subterm is written out, so the question grows with the square of the script.
+const MOST_TOKENS: u64 = 400;
+/// Differences that are tested in one script.
+const MOST_TESTS: usize = 8;
+/// Printed behind each result.
+const END: &str = "end-of-term";
+
+/// The innermost terms that are simplified differently, by operator, each with the reference's result.
+type Differences = BTreeMap<&'static str, Vec<(TermId, String)>>;
+
+impl Session {
+    /// The operators whose rewrite makes the script quick, and the script with the reference's other rewrites applied.
+    pub(super) fn missing_rewrites(
+        &self,
+        mut script: Script,
+        is_slow: IsSlow<'_>,
+        work: &Work<'_>,
+    ) -> Result<(Script, Operators), OracleError> {
+        let dialect = self.references.dialect();
+        let (mut differences, mut missing) = (self.differences(&script, work)?, Operators::new());
+        for _ in 0..MOST_TESTS {
+            let Some((operator, terms)) = differences.pop_first() else { break };
+            let Some(rewritten) = with_results(&script, &terms, dialect)
+                .map(|(it, by)| replaced(it, &by))
+                .filter(|it| *it != script.compacted())
+            else {
+                continue;
+            };
+            if is_slow(&rewritten)? {
+                (differences, missing) = (self.differences(&rewritten, work)?, Operators::new());
+                script = rewritten;
+            } else {
+                missing.insert(operator.to_owned());
+            }
+        }
+        Ok((script, missing))
+    }
+
+    /// Whether the reference is slow too if it cannot apply this one rewrite. If it stays quick, the script also needs something
+    /// else that the target lacks.
+    pub(super) fn is_sufficient(
+        &self,
+        script: &Script,
+        missing: &Operators,
+        work: &Work<'_>,
+    ) -> Result<bool, OracleError> {
+        let only = missing.first().filter(|_| missing.len() == 1);
+        let Some(script) = only.and_then(|operator| hidden(script, operator)) else { return Ok(false) };
+        let question = Question { script: &script, seed: None, limit: self.short_limit() / 2, check_model: false };
+        let timed = self
+            .references
+            .screening(work.interrupt)
+            .named(self.references.name())
+            .prover()
+            .ask(&question, work.interrupt)?
+            .timed;
+        work.meter.add(&timed, false);
+        Ok(ran_out(&timed, question.limit))
+    }
+
+    /// For each difference and each term around it: the script which asserts that the rewrite changes that term.
+    pub(super) fn probes_of(
+        &self,
+        script: &Script,
+        work: &Work<'_>,
+    ) -> Result<Vec<(&'static str, Script)>, OracleError> {
+        let mut probes = Vec::new();
+        for (operator, results) in self.differences(script, work)? {
+            let Some((mut both, by)) = with_results(script, &results, self.references.dialect()) else { continue };
+            for context in script.terms.subterms(script.assertions()).filter(|&term| script.terms.is_closed(term)) {
+                let (other, sort) =
+                    (both.terms.substitute(context, |_, term| by.get(&term).copied()), both.terms.sort(context));
+                if other == context || sort == Sort::REGLAN {
+                    continue;
+                }
+                let mut probe = declarations(&both);
+                let Some(root) = applied(&mut probe.terms, "distinct", &[context, other]) else { continue };
+                probe.commands.extend([Command::Assert(root), Command::CheckSat]);
+                tidy(&mut probe);
+                probes.push((operator, probe.compacted()));
+            }
+        }
+        Ok(probes)
+    }
+
+    pub(super) fn differing_operators(&self, script: &Script, work: &Work<'_>) -> Result<Operators, OracleError> {
+        Ok(self.differences(script, work)?.into_keys().map(str::to_owned).collect())
+    }
+
+    fn differences(&self, script: &Script, work: &Work<'_>) -> Result<Differences, OracleError> {
+        let mut differences = Differences::new();
+        let target = self.target.screening(work.interrupt).solver();
+        let reference = self.references.screening(work.interrupt).first().filter(|_| self.compares_rewrites());
+        let Some(reference) = reference.filter(|_| script.tokens() <= MOST_TOKENS) else { return Ok(differences) };
+        let terms = &script.terms;
+        let is_application = |&term: &TermId| terms.is_closed(term) && !terms.arguments(term).is_empty();
+        let asked: Vec<TermId> = terms.subterms(script.assertions()).filter(is_application).collect();
+        let [ours, theirs] = [target, reference].map(|solver| self.simplified(solver, script, &asked, work));
+        let mut differing = FxHashSet::default();
+        for ((&term, ours), theirs) in asked.iter().zip(ours?).zip(theirs?) {
+            if terms.arguments(term).iter().any(|argument| differing.contains(argument)) {
+                differing.insert(term);
+            } else if let Some(operator) = operator_of(terms, term).filter(|_| words(&ours) != words(&theirs)) {
+                differing.insert(term);
+                differences.entry(operator).or_default().push((term, theirs));
+            }
+        }
+        Ok(differences)
+    }
+
+    /// What a solver makes of each term; nothing if it refuses any.
+    fn simplified(
+        &self,
+        solver: &Solver,
+        script: &Script,
+        terms: &[TermId],
+        work: &Work<'_>,
+    ) -> Result<Vec<String>, OracleError> {
+        let Ok(mut text) = text_for(&declarations(script), solver) else { return Ok(Vec::new()) };
+        for &term in terms {
+            let Ok(term) = print_term(&script.terms, term, solver.profile.dialect) else { return Ok(Vec::new()) };
+            let _ = writeln!(text, "(simplify {term})\n(echo \"{END}\")");
+        }
+        let (answer, run) = solver.solve(&text, &Limits::cpu(self.short_limit().as_secs_f64()), work.interrupt)?;
+        work.meter.charge(run.cpu_seconds);
+        if answer == Answer::Interrupted {
+            return Err(OracleError::Interrupted);
+        }
+        // cvc5 echoes the quotes too.
+        let output = run.stdout_text().replace(&format!("\"{END}\""), END);
+        let mut results: Vec<String> = output.split(END).map(|result| result.trim().to_owned()).collect();
+        results.pop();
+        let is_whole = results.len() == terms.len() && !results.iter().any(|result| result.contains("(error "));
+        Ok(if is_whole { results } else { Vec::new() })
+    }
+}
+
+/// The words of a term in any order: solvers order arguments by internal numbers, which differ between versions.
+fn words(term: &str) -> Vec<&str> {
+    let mut words: Vec<&str> =
+        term.split(|c: char| c.is_whitespace() || "()".contains(c)).filter(|it| !it.is_empty()).collect();
+    words.sort_unstable();
+    words
+}
+
+fn declarations(script: &Script) -> Script {
+    let mut declarations = script.clone();
+    declarations.commands.retain(|it| matches!(it, Command::SetLogic(_) | Command::Declare(_) | Command::Define(_)));
+    declarations
+}
+
+/// The script with the results among its terms, and which replaces which; `None` if one has a symbol that is internal to the solver.
+fn with_results(
+    script: &Script,
+    results: &[(TermId, String)],
+    dialect: Dialect,
+) -> Option<(Script, FxHashMap<TermId, TermId>)> {
+    let declared = print(&declarations(script), dialect, &PrintOptions::default()).ok()?;
+    let (mut script, mut by) = (script.clone(), FxHashMap::default());
+    for (term, result) in results {
+        let text = format!("{declared}(assert (= {result} {result}))");
+        let read = opened(&parse(&text, "simplify", &ParseOptions { dialect: Some(dialect) }).ok()?, &[Opening::Lets])?;
+        let result = *read.terms.arguments(read.assertions().next()?).first()?;
+        let is_plain = |term| matches!(read.terms.head(term), Head::Literal(_) | Head::Operator(_) | Head::Constant(_));
+        if read.terms.sort(result) != script.terms.sort(*term)
+            || !read.terms.subterms([result].into_iter()).all(is_plain)
+        {
+            return None;
+        }
+        by.insert(*term, script.terms.import(&read.terms, result));
+    }
+    Some((script, by))
+}

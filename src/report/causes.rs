@@ -1,0 +1,59 @@
+//! The defects of all runs of a study, each cause once.
+
+use super::study::{Distinct, Run, Study};
+use crate::defects::Signature;
+use crate::record::format::DefectState;
+use crate::smtlib::parser::{ParseOptions, parse};
+use crate::triage::cause::CauseReport;
+
+/// A confirmed defect of one run.
+#[derive(Debug)]
+pub(super) struct Reported<'a> {
+    pub(super) run: &'a Run,
+    pub(super) number: usize,
+    pub(super) script: &'a str,
+    /// Its row in the run's triage, if there was one.
+    pub(super) triaged: Option<&'a Distinct>,
+    /// `None` in a run of format 1 or 2.
+    pub(super) cause: Option<&'a CauseReport>,
+    key: Option<Signature>,
+}
+
+/// Each cause, with the defects of all runs that found it. Defects of one run are never joined: the run has more evidence.
+pub(super) fn of(study: &Study) -> Vec<Vec<Reported<'_>>> {
+    let mut causes: Vec<Vec<Reported<'_>>> = Vec::new();
+    for defect in study.runs().flat_map(of_run) {
+        let is_same = |cause: &&mut Vec<Reported<'_>>| {
+            cause.iter().all(|it| !std::ptr::eq(it.run, defect.run) && it.run.config.target == defect.run.config.target)
+                && cause[0].key.as_ref().zip(defect.key.as_ref()).is_some_and(|(one, other)| one.is_cause_of(other))
+        };
+        match causes.iter_mut().find(is_same) {
+            Some(cause) => cause.push(defect),
+            None => causes.push(vec![defect]),
+        }
+    }
+    causes
+}
+
+fn of_run(run: &Run) -> Vec<Reported<'_>> {
+    let listed: Vec<&Distinct> = run.triaged.iter().flat_map(|it| &it.defects).filter(|it| it.is_confirmed()).collect();
+    let reported = |number: usize, script| {
+        let cause = run.causes.get(&number);
+        let told = |it: &CauseReport| Signature {
+            operators: it.operators.clone(),
+            known_limit: it.known_limit,
+            ..Signature::default()
+        };
+        let key =
+            cause.map(told).or_else(|| Some(Signature::of(&parse(script, "", &ParseOptions::default()).ok()?).key()));
+        Reported { run, number, script, triaged: listed.iter().find(|it| it.number == number).copied(), cause, key }
+    };
+    if run.counts_by_triage {
+        return listed.iter().map(|it| reported(it.number, &it.instance)).collect();
+    }
+    let folders = run.defects.iter().filter(|it| it.record.state == DefectState::Confirmed);
+    let mut defects: Vec<_> =
+        folders.map(|it| reported(it.record.number as usize, it.reduced.as_ref().unwrap_or(&it.instance))).collect();
+    defects.sort_by_key(|defect| listed.iter().position(|it| it.number == defect.number).unwrap_or(usize::MAX));
+    defects
+}

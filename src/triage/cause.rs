@@ -1,0 +1,72 @@
+//! What a report says of a defect's cause: `cause` in `report.json`.
+
+use std::collections::BTreeSet;
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use crate::explain::Location;
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct CauseReport {
+    /// A few words of Markdown.
+    pub(crate) summary: String,
+    /// The operators that its witnesses need.
+    pub(crate) operators: BTreeSet<String>,
+    pub(crate) missing_rewrite: bool,
+    /// Whether the reference is slow too where it cannot apply that rewrite.
+    pub(crate) sufficient: bool,
+    pub(crate) known_limit: bool,
+    /// The function in which the target loops.
+    pub(crate) function: Option<String>,
+    /// Beside each member.
+    pub(crate) joined: Vec<Joined>,
+    #[serde(skip)]
+    pub(crate) location: Option<Location>,
+}
+
+impl CauseReport {
+    /// The sections on the cause and on where the solver is stuck.
+    pub(super) fn markdown(&self) -> String {
+        let Self { summary, .. } = self;
+        let cause = match () {
+            () if self.known_limit => {
+                format!("The witnesses need a {summary}. Maintainers usually close such reports.")
+            }
+            () if self.missing_rewrite => format!(
+                "The cause is {summary}: `(simplify TERM)` gives another result in the reference, and the target is quick with \
+                 that result in place of the term. If the term's arguments are hidden from its rewriter, the reference {}.",
+                if self.sufficient {
+                    "is slow too"
+                } else {
+                    "stays quick, so the target may lack something else as well"
+                }
+            ),
+            () => format!("The script needs {summary} to be slow."),
+        };
+        let stuck = self.location.as_ref().map(|location| format!("\n{}", location.markdown(true)));
+        format!("\n## Cause\n\n{cause}\n{}", stuck.unwrap_or_default())
+    }
+}
+
+/// Why a script belongs to a defect.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Joined {
+    pub(crate) because: String,
+    pub(crate) certainty: Certainty,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Certainty {
+    Low,
+    Medium,
+    High,
+}
+
+impl fmt::Display for Certainty {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.serialize(f)
+    }
+}

@@ -1,0 +1,108 @@
+//! One defect per cause, and where the solver is stuck: on copies of Z3 with planted causes.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use serde_json::Value;
+use tempfile::TempDir;
+
+use crate::support::installed::solver;
+
+const SPECIFICATION: &str = r#"title = "Two plants"
+plants = [
+  { function = "seq_rewriter::mk_str_itos", returns = 5, generator = "strings" },
+  { function = "seq_rewriter::mk_str_stoi", returns = 5, generator = "strings" },
+]
+scale.tiny = { solver = "z3@5.4.2", budget = "200ms", arms = ["all-strings"] }
+"#;
+const SOLVERS: &str = "--target planted/all-strings/z3 --reference z3@5.4.2 --limit 1s";
+const FROM_INT: [&str; 2] = [
+    r#"(assert (distinct (str.prefixof a (str.from_int 7)) (str.prefixof a "7")))"#,
+    r#"(assert (distinct (str.prefixof (str.from_int 17) a) (str.prefixof "17" a)))"#,
+];
+const TO_INT: &str = r#"(assert (= (str.to_int (str.++ b "a")) 0))"#;
+
+fn printed(folder: &Path, words: &str) -> String {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
+    let output = command.current_dir(folder).args(words.split_whitespace()).output().expect("the program starts");
+    assert!(output.status.success(), "{words}: {output:?}");
+    String::from_utf8_lossy(&output.stdout).into_owned()
+}
+
+fn json(folder: &Path, words: &str) -> Value {
+    serde_json::from_str(&printed(folder, &format!("{words} --json"))).expect("JSON")
+}
+
+/// A folder with the planted Z3, and with these scripts in `in/`.
+fn planted(scripts: &[&str]) -> TempDir {
+    let _installed = ["z3@5.4.2", "cvc5", "cvc4@1.8", "z3str3"].map(solver);
+    let folder = tempfile::tempdir().expect("a folder");
+    fs::write(folder.path().join("two.toml"), SPECIFICATION).expect("a file");
+    let table = printed(folder.path(), "experiment run two.toml --scale tiny --out planted");
+    assert!(table.contains("| `all-strings` | 0 | 0 |"), "{table}");
+    fs::create_dir(folder.path().join("in")).expect("a folder");
+    for (number, assertions) in scripts.iter().enumerate() {
+        let text = format!("(set-logic QF_S)(declare-const a String)(declare-const b String){assertions}(check-sat)");
+        fs::write(folder.path().join(format!("in/{number}.smt2")), text).expect("a file");
+    }
+    folder
+}
+
+#[test]
+fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
+    let folder = planted(&[FROM_INT[1], &format!("{}{TO_INT}", FROM_INT[0])]);
+    let (at, fuzz) =
+        (folder.path(), format!("fuzz {SOLVERS} --confirm-limit 1s --seeds in --pop 2 --generations 0 --no-hunt"));
+    let read = |name: &str| fs::read_to_string(at.join(name)).expect(name);
+    printed(at, &format!("{fuzz} --no-confirm --out run"));
+    let triage = json(at, "triage run --out run/triage --no-explain");
+    let defects = triage["defects"].as_array().expect("a list");
+    let mut causes: Vec<_> =
+        defects.iter().map(|it| format!("{} {}", it["cause"]["summary"], it["severity"]["members"])).collect();
+    causes.sort();
+    assert_eq!(causes, ["\"a missing rewrite of `str.from_int`\" 2", "\"a missing rewrite of `str.to_int`\" 1"]);
+    for file in ["001/reduced.smt2", "002/reduced.smt2", "001/report.md", "002/issue.md", "002/flamegraph.svg"] {
+        assert_eq!(read(&format!("run/defects/{file}")), read(&format!("run/triage/clusters/{file}")));
+    }
+    let summary: Value = serde_json::from_str(&read("run/summary.json")).expect("JSON");
+    let replayed = json(at, "fuzz --replay run --out again");
+    for count in [
+        &summary["defects"],
+        &summary["distinct_defects"],
+        &json(at, "status run")["runs"][0]["confirmed"],
+        &replayed["defects"],
+    ] {
+        assert_eq!(count, 2);
+    }
+    printed(at, "report run again --out page");
+    assert!(read("page/report.html").contains("has 2 confirmed performance defects;"), "two runs have each cause once");
+    assert_eq!(json(at, &format!("{fuzz} --known run/triage --fail-on-defect --out next"))["defects"], 0);
+}
+
+#[test]
+fn the_search_aims_at_the_rewrites_that_the_target_has_lost() {
+    let folder = planted(&[]);
+    printed(folder.path(), &format!("fuzz {SOLVERS} --pop 4 --generations 3 --no-confirm --no-hunt --out run"));
+    printed(folder.path(), "fuzz --replay run --out again");
+    let [run, again] =
+        ["run", "again"].map(|run| fs::read_to_string(folder.path().join(run).join("evaluations.csv")).expect("rows"));
+    let probes: Vec<&str> = run.lines().filter(|row| row.contains(",probe,")).collect();
+    assert!(!probes.is_empty() && probes.iter().all(|row| !row.contains(",sat,")) && run == again, "{run}");
+}
+
+#[test]
+fn a_binary_with_symbols_names_its_loop_and_a_stripped_one_has_counters() {
+    let folder = planted(&[TO_INT]);
+    let explain = || json(folder.path(), &format!("explain in/0.smt2 {SOLVERS} --budget 1s"))["stuck"].clone();
+    let stuck = explain();
+    assert!(
+        stuck["functions"].to_string().contains("smt::") && stuck["functions"][0]["reference_share"].is_number(),
+        "{stuck}"
+    );
+    assert!(
+        Command::new("strip").arg(folder.path().join("planted/all-strings/z3")).status().expect("binutils").success()
+    );
+    let stuck = explain();
+    assert!(stuck["not_sampled"].to_string().contains("stripped") && stuck["counters"][0].is_object(), "{stuck}");
+}
