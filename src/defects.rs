@@ -8,6 +8,7 @@ mod examine;
 mod grouping;
 pub(crate) mod import;
 mod masking;
+mod pending;
 mod plan;
 mod probes;
 mod session;

@@ -113,15 +113,17 @@ impl Campaign<'_> {
             return Ok(());
         }
         let recorded = self.recorder.lessons().iter().filter(|lesson| lesson.core.is_some());
-        let mut recorded: BTreeSet<_> = recorded.map(|lesson| (lesson.id, lesson.pattern.clone())).collect();
+        let mut recorded: BTreeSet<_> =
+            recorded.map(|lesson| (lesson.id, lesson.core.clone(), lesson.pattern.clone())).collect();
         let (mut lessons, mut last) = (Vec::new(), 0);
         for entry in store.entries() {
             let Some((id, _)) = entry.found.individual else { continue };
             let learned = entry.pattern.as_ref().map(|(learned, _)| learned);
             let pattern = learned.map(|learned| learned.text.clone());
             last = id;
-            if let Some(reduced) = entry.reduced.as_ref().filter(|_| recorded.insert((id, pattern.clone()))) {
-                let text = |script| store.setting().text(script);
+            let text = |script| store.setting().text(script);
+            let mut is_new = || recorded.insert((id, Some(text(entry.script())), pattern.clone()));
+            if let Some(reduced) = entry.reduced.as_ref().filter(|_| is_new()) {
                 let (slow, tried) = learned.map_or((0, 0), |learned| (learned.slow, learned.tried));
                 let (core, widened) = (Some(text(entry.script())), reduced.widened.as_ref().map(|it| text(&it.0)));
                 let unfinished = reduced.unfinished;

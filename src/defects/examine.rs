@@ -114,16 +114,19 @@ impl<'a> Work<'a> {
     pub(super) fn run(&mut self, step: Step, entry: &Entry, examiner: &dyn Examine) -> Result<(), Error> {
         let fact = match step {
             Step::Narrow => return examiner.narrow(entry, self),
-            Step::Reduce | Step::Check | Step::Finish | Step::CheckAny => return examiner.reduce(entry, self),
+            Step::Reduce | Step::ReduceVague | Step::Retry | Step::Check | Step::Finish | Step::CheckAny => {
+                return examiner.reduce(entry, self);
+            }
             Step::Confirm => {
                 let judged = self.confirm(entry, examiner)?;
                 // A smaller form that fails does not take back the confirmation of the larger one.
-                let earlier = entry.judged.clone().filter(|_| entry.is_confirmed() && judged.refusal().is_some());
+                let stands = judged.refusal().is_some() && (entry.is_judgement_old || !is_disproved(&judged));
+                let earlier = entry.judged.clone().filter(|_| entry.is_confirmed() && stands);
                 Some(Fact::Judged(earlier.unwrap_or_else(|| Box::new(judged))))
             }
             Step::Repeat => {
                 let judged = self.judge(entry.reported(), true, entry, examiner)?;
-                (judged.evidence().is_some() || is_answered(&judged)).then(|| Fact::Judged(Box::new(judged)))
+                (judged.evidence().is_some() || is_disproved(&judged)).then(|| Fact::Judged(Box::new(judged)))
             }
             Step::Generalise | Step::Locate | Step::Explain => examiner.describe(step, entry, self)?,
         };
@@ -180,6 +183,11 @@ impl<'a> Work<'a> {
         };
         Ok(Judgement { script, verdict: Some(verdict?), report })
     }
+}
+
+/// Whether it takes back an earlier confirmation of the same script. A reference that is late once on a busy machine does not.
+fn is_disproved(judged: &Judgement) -> bool {
+    judged.refutes() && !judged.refusal().is_some_and(|refusal| matches!(refusal.reason, Reason::ReferenceNotQuick(_)))
 }
 
 fn is_answered(judged: &Judgement) -> bool {

@@ -9,7 +9,9 @@ use crate::triage::cause::{Certainty, Joined};
 
 /// Two witnesses whose sampled stacks are at least so alike are stuck in the same code.
 const ALIKE: f64 = 0.5;
-/// The same for two that share no operator.
+/// Below this they are stuck in different code.
+const UNLIKE: f64 = 0.3;
+/// [`ALIKE`] for two that share no operator.
 const VERY_ALIKE: f64 = 0.6;
 
 /// Why a candidate belongs to a cause, from the weakest reason to the strongest.
@@ -67,13 +69,17 @@ impl Cause {
             return Some(Link::Shape);
         }
         let (Some(key), Some(signature)) = (&self.key, entry.signature()) else { return by_pattern() };
-        if key.known_limit || signature.known_limit {
+        if (key.known_limit || signature.known_limit) && !key.regression && !signature.regression {
             (key.known_limit == signature.known_limit).then_some(Link::KnownLimit)
         } else if !signature.missing_rewrites.is_empty() {
             (!signature.missing_rewrites.is_disjoint(&key.missing_rewrites)).then_some(Link::Rewrite)
         } else if !key.missing_rewrites.is_empty() && !entry.found.is_known {
             // A solver also rewrites the terms that it makes during its search. Of several missing rewrites, any may do that.
-            (rewrites == 1 && key.operators.iter().any(|it| signature.leads_to(it))).then(|| Link::Operators(stacks()))
+            // A guess must not hide a new defect behind a known one.
+            let meets = |it: &String| {
+                if self.known.is_some() { signature.operators.contains(it) } else { signature.leads_to(it) }
+            };
+            (rewrites == 1 && key.operators.iter().any(meets)).then(|| Link::Operators(stacks()))
         } else if key.operators.is_disjoint(&signature.operators) {
             // Two versions differ in few places, so the same loop is more likely one change than two.
             let is_like = |it: &Signature| !it.operators.is_empty() && it.operators.is_subset(&signature.operators);
@@ -84,7 +90,8 @@ impl Cause {
             let by_stacks = || stacks().filter(|alike| signature.regression && *alike >= VERY_ALIKE).map(Link::Stacks);
             by_pattern().or_else(by_stacks).or_else(like_one)
         } else if key.operators.is_subset(&signature.operators) {
-            Some(Link::Operators(stacks()))
+            let (alike, may_be_function) = (stacks(), signature.has_function() && !key.has_function());
+            (!may_be_function || alike.is_none_or(|alike| alike >= UNLIKE)).then_some(Link::Operators(alike))
         } else {
             by_pattern().or_else(|| stacks().filter(|alike| *alike >= ALIKE).map(Link::Stacks))
         }
@@ -112,7 +119,7 @@ impl Cause {
 }
 
 /// All causes.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Grouping {
     pub(super) causes: Vec<Cause>,
     cause_of: BTreeMap<usize, usize>,
@@ -129,7 +136,9 @@ impl Grouping {
             *self = Grouping::of_witnesses(entries);
             (0..entries.len()).for_each(|id| self.attribute(id, entries));
         } else {
-            changed.iter().for_each(|&id| self.attribute(id, entries));
+            for &id in changed {
+                self.attribute(id, entries);
+            }
         }
     }
 
@@ -151,7 +160,7 @@ impl Grouping {
             {
                 key.operators.retain(|operator| signature.operators.contains(operator));
             }
-            let doubt = |entry: &Entry| (!entry.is_confirmed(), entry.judged.as_ref().is_some_and(|it| it.refutes()));
+            let doubt = |entry: &Entry| (!entry.is_confirmed(), entry.is_refuted());
             if doubt(&entries[id]) < doubt(&entries[cause.best]) {
                 cause.best = id;
             }
@@ -175,7 +184,7 @@ impl Grouping {
         }
     }
 
-    /// The cause with the strongest link; among equals a known one, else the first.
+    /// The cause with the strongest link; among equals a known one, then one of a function, else the first.
     fn nearest(&self, entry: &Entry, entries: &[Entry]) -> Option<(usize, Link)> {
         let rewrites = self.causes.iter().flat_map(|it| &it.key).filter(|it| !it.missing_rewrites.is_empty()).count();
         let links = self
@@ -183,7 +192,9 @@ impl Grouping {
             .iter()
             .enumerate()
             .filter_map(|(index, cause)| Some((index, cause.link(entry, entries, rewrites)?)));
-        let strength = |(index, link): (usize, Link)| (link, self.causes[index].known.is_some());
+        let strength = |(index, link): (usize, Link)| {
+            (link, self.causes[index].known.is_some(), self.causes[index].key.iter().any(Signature::has_function))
+        };
         links.reduce(|best, next| if strength(next) > strength(best) { next } else { best })
     }
 }

@@ -49,7 +49,9 @@ fn add_folder(store: &mut Store, folders: &DefectStore, record: &DefectRecord) -
         individual,
         ..Found::default()
     });
-    unreadable.into_iter().for_each(|why| store.note(id, Fact::Dismissed(why)));
+    if let Some(why) = unreadable {
+        store.note(id, Fact::Dismissed(why));
+    }
     Ok(id)
 }
 
@@ -64,9 +66,11 @@ pub(crate) fn adopt(store: &mut Store, other: &Store, known: &[Pattern]) {
     let has_limits = has_limit && theirs.confirm_limit_seconds == ours.confirm_limit_seconds;
     let has_known = theirs.known == ours.known;
     let keeps_numbers = store.last_number() == 0;
-    let is_new =
-        |it: &Entry| !it.found.is_known && it.dismissed.is_none() && it.narrowed.is_none() && it.reduced.is_none();
-    let new = store.entries.iter().enumerate().filter(|(_, it)| is_new(it) && it.found.part_of.is_none());
+    let new = store
+        .entries
+        .iter()
+        .enumerate()
+        .filter(|(_, it)| it.is_new() && !it.found.is_known && it.found.part_of.is_none());
     let mut by_text: HashMap<String, usize> = new.map(|(id, entry)| (entry.found.text.clone(), id)).collect();
     let mut wholes: BTreeMap<usize, usize> = BTreeMap::new();
     for (their_id, entry) in other.entries.iter().enumerate().filter(|(_, entry)| !entry.found.is_known) {
@@ -94,11 +98,13 @@ pub(crate) fn adopt(store: &mut Store, other: &Store, known: &[Pattern]) {
     }
 }
 
-/// Makes all that `other` has met known: its witnesses, and the candidates that it did not attribute.
+/// Makes all that `other` has met known: its witnesses, and the candidates that none of those covers. What it has refuted is not
+/// slow, and must not hide a later defect.
 pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path) {
     for (id, entry) in other.entries.iter().enumerate() {
         let cause = other.grouping.cause_of(id);
-        if entry.reduced.is_some() || (entry.dismissed.is_none() && (cause.is_none() || entry.found.is_known)) {
+        let is_covered = cause.is_some_and(|cause| !entry.is_witness() && !other.entries[cause.best].is_refuted());
+        if !is_covered && (entry.is_confirmed() || !entry.is_refuted()) {
             let name = match cause.and_then(|cause| cause.number) {
                 _ if entry.found.is_known => entry.found.name.clone(),
                 Some(number) => format!("defect {number:03} of {}", source.display()),

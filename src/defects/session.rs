@@ -4,14 +4,16 @@ mod narrowing;
 mod reduction;
 mod rewrites;
 
-use std::os::unix::fs::MetadataExt;
+use std::hash::BuildHasher;
 use std::sync::OnceLock;
 use std::time::Duration;
+
+use rustc_hash::FxBuildHasher;
 
 use super::event::{Explained, Fact, Setting};
 use super::examine::{Error, Examine, Runs, Work};
 use super::steps::Step;
-use super::store::Entry;
+use super::store::{Entry, Store};
 use crate::explain::explainer::Explainer;
 use crate::explain::{Location, Sampler, WhereTime, are_versions};
 use crate::known::Pattern;
@@ -20,7 +22,7 @@ use crate::oracle::OracleError;
 use crate::oracle::evidence::DefectReport;
 use crate::oracle::machine::Machine;
 use crate::oracle::performance::{ConfirmSettings, Confirmation, Confirmed, Verdict};
-use crate::oracle::prover::{InstalledProver, Prover};
+use crate::oracle::prover::{InstalledProver, Prover, Question};
 use crate::oracle::references::{Reference, References, as_read};
 use crate::reduce::property::Slow;
 use crate::smtlib::fragment::Fragment;
@@ -117,6 +119,20 @@ impl Session {
         (self.limits.search_limit / SHORT_SHARE).max(SHORTEST_SHORT).min(self.limits.search_limit)
     }
 
+    /// Whether a store is of these builds. A library, or the program behind a wrapper, can change while the executable stays the
+    /// same, so a user's build must also still be slow on each defect.
+    pub(crate) fn has_made(&self, store: &Store, interrupt: &Interrupt) -> bool {
+        let limit = self
+            .short_limit()
+            .min(Duration::try_from_secs_f64(store.setting().conditions.limit_seconds).unwrap_or_default());
+        let is_answered = |best: usize| {
+            let question = Question { script: store.entries[best].reported(), seed: None, limit, check_model: false };
+            self.target.ask(&question, interrupt).is_ok_and(|reply| reply.timed.answer.is_solved())
+        };
+        store.setting().has_builds_of(&self.setting)
+            && !(is_own_build(self.target.solver()) && store.defects().any(|cause| is_answered(cause.best)))
+    }
+
     /// Whether the reference is another version or build of the target.
     fn has_versions(&self) -> bool {
         self.references.first().is_some_and(|reference| are_versions(reference, self.target.solver()))
@@ -186,11 +202,14 @@ impl Session {
     }
 }
 
-/// The label of a released solver; of a user's build also the size and the time of its file.
+/// The label of a released solver; of a user's build also a checksum of its file.
 fn build(solver: &Solver) -> String {
-    let file = solver.executable.metadata().ok().filter(|_| matches!(solver.profile.source, Source::Path { .. }));
-    let file = file.map(|file| format!(" {} {}.{:09}", file.len(), file.mtime(), file.mtime_nsec()));
-    solver.label() + &file.unwrap_or_default()
+    let bytes = is_own_build(solver).then(|| std::fs::read(&solver.executable).ok()).flatten();
+    solver.label() + &bytes.map(|bytes| format!(" {:x}", FxBuildHasher.hash_one(bytes))).unwrap_or_default()
+}
+
+fn is_own_build(solver: &Solver) -> bool {
+    matches!(solver.profile.source, Source::Path { .. })
 }
 
 impl Examine for Session {

@@ -6,6 +6,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::markdown::code;
+use crate::smtlib::parser::{ParseOptions, parse};
 use crate::smtlib::script::{Command, Script};
 use crate::smtlib::term::{Head, TermId, Terms};
 
@@ -31,6 +32,8 @@ const BASIC: [&str; 16] = [
     "<",
 ];
 const CONNECTIVES: [&str; 11] = ["not", "and", "or", "=>", "xor", "ite", "=", "distinct", "true", "false", "bvcomp"];
+/// A script needs some predicate, so one of these may be in it only to hold the function that is the cause.
+const PREDICATES: [&str; 5] = ["str.contains", "str.prefixof", "str.suffixof", "str.<", "str.in_re"];
 const NONLINEAR_BITS: [&str; 6] = ["bvmul", "bvudiv", "bvurem", "bvsdiv", "bvsrem", "bvsmod"];
 /// Operators, and those that solvers define by them.
 const DEFINING: [(&str, &[&str]); 4] = [
@@ -96,11 +99,7 @@ impl Signature {
 
     /// What all witnesses of a cause with this first witness must share.
     pub(crate) fn key(&self) -> Self {
-        let operators = match () {
-            () if self.known_limit => Operators::new(),
-            () if self.missing_rewrites.is_empty() => self.operators.clone(),
-            () => self.missing_rewrites.clone(),
-        };
+        let operators = if self.missing_rewrites.is_empty() { &self.operators } else { &self.missing_rewrites }.clone();
         Signature { operators, ..self.clone() }
     }
 
@@ -108,6 +107,24 @@ impl Signature {
     pub(super) fn leads_to(&self, operator: &str) -> bool {
         let mut defined = DEFINING.iter().filter(|(by, _)| *by == operator).flat_map(|(_, defined)| *defined);
         !is_specific(operator) || self.operators.contains(operator) || defined.any(|it| self.operators.contains(*it))
+    }
+
+    pub(super) fn has_function(&self) -> bool {
+        self.operators.iter().any(|name| !PREDICATES.contains(&name.as_str()))
+    }
+
+    /// Whether it has so many operators that its script is costly to reduce.
+    pub(super) fn is_vague(&self) -> bool {
+        !self.known_limit && !self.sufficient && self.operators.len() > 2
+    }
+
+    /// Keeps only the operators of a pattern, which is slow in fresh scripts without the others.
+    pub(super) fn restrict_to(&mut self, pattern: &str) {
+        let script = parse(pattern, "", &ParseOptions::default()).unwrap_or_default();
+        let shared = &Signature::of(&script).operators & &self.operators;
+        if !shared.is_empty() {
+            self.operators = shared;
+        }
     }
 
     /// Whether the keys of two runs name one cause.

@@ -64,12 +64,22 @@ impl Entry {
         self.reduced.is_some() || (self.found.is_known && self.narrowed.is_some())
     }
 
+    /// Whether no step has touched it.
+    pub(super) fn is_new(&self) -> bool {
+        self.form().is_none() && self.dismissed.is_none()
+    }
+
     pub(super) fn is_sufficient(&self) -> bool {
         self.signature().is_some_and(|signature| signature.sufficient)
     }
 
     pub(crate) fn is_confirmed(&self) -> bool {
         self.judged.as_ref().is_some_and(|judged| judged.refusal().is_none())
+    }
+
+    /// Whether it is no defect, or this program failed on it.
+    pub(super) fn is_refuted(&self) -> bool {
+        self.dismissed.is_some() || self.judged.as_ref().is_some_and(|judged| judged.refutes())
     }
 
     fn take(&mut self, fact: Fact) {
@@ -96,12 +106,16 @@ impl Entry {
             Fact::Located(location) => self.location = Some(location),
             Fact::Explained(explained) => self.explained = Some(explained),
         }
+        let signature = self.reduced.as_mut().and_then(|reduced| reduced.form.signature.as_mut());
+        if let (Some(signature), Some((learned, _))) = (signature, &self.pattern) {
+            signature.restrict_to(&learned.text);
+        }
         (self.tokens, self.shape) = (self.script().tokens(), shape(self.script()));
     }
 }
 
 /// The candidates of one run or triage, and their causes.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Store {
     path: PathBuf,
     setting: Setting,
@@ -115,6 +129,8 @@ pub(crate) struct Store {
     changed: Vec<usize>,
     /// The steps that this process has ended, so that none is repeated whatever came of it.
     pub(super) done: BTreeSet<(super::Step, usize)>,
+    /// CPU seconds of narrowing since the last reduction.
+    pub(super) narrowing: f64,
     /// The individuals that have been taken in from a run's folders.
     pub(super) individuals: BTreeSet<(u32, String)>,
 }
@@ -124,7 +140,7 @@ impl Store {
     pub(crate) fn new(folder: &Path, setting: Setting) -> Self {
         let (entries, spent, grouping, saved, changed, done, individuals) = Default::default();
         let (path, unsaved) = (folder.join(names::STORE), vec![Event::Setting(Box::new(setting.clone()))]);
-        Store { path, setting, entries, spent, grouping, saved, unsaved, changed, done, individuals }
+        Store { path, setting, entries, spent, grouping, saved, unsaved, changed, done, narrowing: 0.0, individuals }
     }
 
     /// The store in a folder, if it has one. Nothing is written, so another process may work there.
@@ -163,8 +179,9 @@ impl Store {
                 self.entries.push(Entry { tokens: found.script.0.tokens(), found: *found, ..Entry::default() });
             }
             Event::Fact(id, fact) => {
+                self.changed
+                    .extend((!matches!(fact, Fact::Ran(_) | Fact::Located(_) | Fact::Explained(_))).then_some(id));
                 self.entries[id].take(fact);
-                self.changed.push(id);
             }
             Event::Spent(expense) => match self.spent.iter_mut().find(|each| each.purpose == expense.purpose) {
                 Some(Expense { spent, .. }) => {

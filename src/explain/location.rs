@@ -105,7 +105,7 @@ impl Location {
         )?;
         match &self.reference {
             Some((name, _)) => {
-                writeln!(out, "| function | share | ms | ms, {} |\n| --- | ---: | ---: | ---: |", plain_cell(name))?
+                writeln!(out, "| function | share | ms | ms, {} |\n| --- | ---: | ---: | ---: |", plain_cell(name))?;
             }
             None => writeln!(out, "| function | share | ms |\n| --- | ---: | ---: |")?,
         }

@@ -60,7 +60,9 @@ impl Stacks {
     pub(crate) fn shares(&self) -> Shares {
         let mut shares: BTreeMap<&str, f64> = BTreeMap::new();
         for (stack, share) in self.named() {
-            stack.into_iter().for_each(|name| *shares.entry(name).or_default() += share);
+            for name in stack {
+                *shares.entry(name).or_default() += share;
+            }
         }
         let measured = shares.into_iter().filter(|(name, share)| *share >= LEAST_SHARE && !is_generic(name));
         measured.map(|(name, share)| (name.to_owned(), (100.0 * share).round() as u8)).collect()
@@ -86,7 +88,9 @@ impl Stacks {
     pub(crate) fn looping_function(&self) -> Option<&str> {
         let (path, is_general) = (self.hot_path(), |name: &str| SEARCH_LOOP.iter().any(|part| name.contains(part)));
         let below = &path[path.iter().position(|(name, _)| is_general(name)).unwrap_or(0)..];
-        let specific = || below.iter().filter(|(name, _)| !is_general(name));
+        // A theory solver may start a solver of its own, but the loop is in the theory.
+        let theory = below.iter().find_map(|(name, _)| theory_of(name)).unwrap_or_default();
+        let specific = || below.iter().filter(|(name, _)| !is_general(name) && name.starts_with(theory));
         specific().rfind(|(_, share)| *share >= LOOPING).or(specific().next()).or(path.last()).map(|(name, _)| *name)
     }
 
@@ -102,6 +106,13 @@ impl Stacks {
         inferno::flamegraph::from_lines(&mut options, lines.iter().map(String::as_str), &mut svg).ok()?;
         String::from_utf8(svg).ok()
     }
+}
+
+/// The class or namespace of the theory solver that a function belongs to: `smt::theory_str`, `cvc5::internal::theory::strings`.
+fn theory_of(function: &str) -> Option<&str> {
+    let (_, rest) = function.split_once("::theory_").or_else(|| function.split_once("::theory::"))?;
+    let name = rest.split_once("::").map(|(name, _)| name).filter(|name| name.starts_with(char::is_lowercase))?;
+    Some(&function[..function.len() - rest.len() + name.len()])
 }
 
 /// Containers, allocation and the bookkeeping of terms, which are hot whatever is slow.
@@ -141,6 +152,12 @@ pub(super) mod tests {
         let sampled = stacks(&[("main;solve;solve;split;std::sort", 2), ("main;solve;split", 4), ("main;parse", 2)]);
         assert_eq!(sampled.hot_path(), [("main", 1.0), ("solve", 0.75), ("split", 0.75)]);
         assert_eq!((sampled.samples(), sampled.share("parse")), (8, 0.25));
+    }
+
+    #[test]
+    fn the_looping_function_is_the_innermost_of_the_first_theory() {
+        let stack = "main;smt::context::check;smt::theory_str::check;smt::theory_str::model;smt::theory_bv::init";
+        assert_eq!(stacks(&[(stack, 9)]).looping_function(), Some("smt::theory_str::model"));
     }
 
     #[test]

@@ -2,14 +2,14 @@
 
 use std::path::Path;
 
-use super::input::{parsed, read_script};
+use super::input::parsed;
 use super::instances::sorted;
 use super::patterns::{lessons_in, script_in};
 use super::recorded::recorded;
 use crate::defects::views::{CLUSTERS, JSON};
 use crate::defects::{Fact, Found, Reduced, Setting, Store, Stored, import};
 use crate::hunt::outcome::names::HUNT;
-use crate::record::{RunDirectory, names};
+use crate::record::{INSTANCE, RunDirectory, names};
 use crate::smtlib::script::Script;
 
 /// Adds what is known at a path to a store.
@@ -24,11 +24,11 @@ pub(super) fn add_known(store: &mut Store, path: &Path) -> anyhow::Result<()> {
         Store::read(&path.join(names::TRIAGE))?.inspect(|other| import::as_known(store, other, path));
     } else if has(names::STORE) {
         Store::read(path)?.inspect(|other| import::as_known(store, other, path));
-    } else if has(names::REDUCED) {
-        add_script(store, &path.join(names::REDUCED), read_script(&path.join(names::REDUCED))?.0, true);
     } else if path.is_dir() {
         // A hunt's scripts are not slow, and the other folders of an older triage have quick relatives too.
         let is_wanted = |it: &Path| it.is_dir() || it.extension().is_some_and(|extension| extension == "smt2");
+        // The script that a defect was found in may have a second cause.
+        let is_wanted = |it: &Path| is_wanted(it) && !(it.ends_with(INSTANCE) && has(names::REDUCED));
         for below in
             sorted(path)?.iter().filter(|it| is_wanted(it) && !has(HUNT) && (!has(JSON) || it.ends_with(CLUSTERS)))
         {

@@ -66,6 +66,10 @@ pub(super) fn known_at(path: &Path) -> anyhow::Result<KnownAt> {
             known.unlearned.extend((!has_learned).then(|| file.clone()));
         } else if file.ends_with(INSTANCE) && !has_beside(REDUCED) && !has_learned && is_confirmed(&file) {
             unreduced.push(file);
+        } else if !has_results && file.parent() == Some(path) && !file.ends_with(INSTANCE) && !has_beside(PATTERN) {
+            let KnownAt { patterns, unlearned } = known_at(&file)?;
+            known.patterns.extend(patterns);
+            known.unlearned.extend(unlearned);
         }
     }
     known.patterns.extend(whole_scripts(&unreduced)?);
@@ -126,8 +130,8 @@ mod tests {
         let folder = tempfile::tempdir().expect("a folder");
         let cluster = folder.path().join("clusters/001");
         std::fs::create_dir_all(&cluster).expect("a folder");
+        assert!(format!("{:#}", patterns_at(&[folder.path().into()]).expect_err("none")).contains("has no run"));
         std::fs::write(cluster.join("reduced.smt2"), "(check-sat)").expect("a file");
-        assert!(format!("{:#}", patterns_at(&[folder.path().into()]).expect_err("none")).contains(PATTERN));
         std::fs::write(cluster.join(PATTERN), "(define-fun a ((s String)) String (str.at s 1))").expect("a file");
         let named = |path: &Path| -> Vec<String> {
             let patterns = patterns_at(&[path.to_owned()]).expect("patterns");
@@ -135,6 +139,6 @@ mod tests {
         };
         assert_eq!(named(folder.path()), ["a"]);
         assert_eq!(named(&cluster.join(PATTERN)), ["a"]);
-        assert!(patterns_at(&[cluster.join("missing.smt2")]).is_err());
+        assert!(patterns_at(&[cluster.join("reduced.smt2")]).is_err());
     }
 }

@@ -13,7 +13,7 @@ use anyhow::Context;
 use crate::config::{Config, Settings};
 use crate::console::{progress, say};
 use crate::defects::views::{self, CLUSTERS, LIST, List, REPORT};
-use crate::defects::{self, Examine, Plan, Session, Step, Store, Told, advance, import, is_pending};
+use crate::defects::{Dismissal, Examine, Plan, Session, Step, Store, Told, advance, import, is_pending};
 use crate::exit::NotWritten;
 use crate::job::fuzz::aftermath::recount;
 use crate::job::recorded::recorded;
@@ -23,7 +23,7 @@ use crate::report;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
 use crate::triage::known::Known;
-use crate::triage::overview::{Reason, Stopped, Triage};
+use crate::triage::overview::{Stopped, Triage};
 
 /// What a triage is asked for.
 #[derive(Clone, Debug)]
@@ -118,15 +118,18 @@ pub(super) fn triaged(
     deadline: Option<Instant>,
 ) -> anyhow::Result<List> {
     interrupt.until(deadline, |halt| {
-        let inputs = if run.is_some() { Vec::new() } else { gather::inputs(args)? };
+        let inputs = run.is_none().then(|| gather::inputs(args)).transpose()?;
         // What cannot be written must show now, not after runs.
         fs::create_dir_all(&args.out).map_err(|source| NotWritten { path: args.out.clone(), source })?;
         let known = gather::known_patterns(args)?;
         let session = solvers::session(args, known.clone(), halt)?;
-        let (_alone, setting) = (RunDirectory::claim(&args.out)?, session.setting());
-        let mut store = match run {
-            Some(run) => store_of_run(run, &args.out, &setting)?,
-            None => gather::store(args, inputs, &setting, &known)?,
+        let _alone = RunDirectory::claim(&args.out)?;
+        let (mut store, run) = match run.map(|run| store_of_run(run, &args.out, &session, halt)).transpose()?.flatten()
+        {
+            Some(store) => (store, run),
+            None => {
+                (gather::store(args, inputs.map_or_else(|| gather::inputs(args), Ok)?, (&session, &known), halt)?, None)
+            }
         };
         store.save()?;
         let further = match args.extent {
@@ -135,11 +138,14 @@ pub(super) fn triaged(
         };
         let triaging = Triaging { args, run, session: &session };
         let taken_over = if run.is_some() { 0 } else { store.defects().count() };
-        triaging.advance_all(&mut store, &[further, run.map_or(&[], |_| &[Step::Repeat])].concat(), halt)?;
+        // A first triage answers quickly. A run, or a triage that goes on, has time for more evidence.
+        let repeats = args.extent == Extent::Reports && (run.is_some() || taken_over > 0);
+        let spare = further.first().map(|_| Step::Retry).into_iter().chain(repeats.then_some(Step::Repeat));
+        triaging.advance_all(&mut store, &further.iter().copied().chain(spare).collect::<Vec<_>>(), halt)?;
         let is_cut = is_pending(&store, &session, &Plan::of_triage(&store, None, further));
         let stopped = if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
         let list = triaging.write(&mut store, is_cut.then_some(stopped), taken_over)?;
-        let internal = list.triage.dropped.iter().filter(|it| matches!(it.reason, Reason::Internal(_))).count();
+        let internal = store.entries().iter().filter(|it| matches!(it.dismissed, Some(Dismissal::Internal(_)))).count();
         if internal > 0 {
             let folder = args.out.join(names::INTERNAL_ERRORS);
             say!("internal error on {}, kept in {}: please report it", counted(internal, "instance"), folder.display());
@@ -148,21 +154,21 @@ pub(super) fn triaged(
     })
 }
 
-fn store_of_run(run: &RunDirectory, out: &Path, setting: &defects::Setting) -> anyhow::Result<Store> {
+/// `None` if a solver has changed since the run.
+fn store_of_run(run: &RunDirectory, out: &Path, session: &Session, halt: &Interrupt) -> anyhow::Result<Option<Store>> {
     open_defects(run.root())?;
-    let mut store = import::of_run(run.root(), setting)?;
-    anyhow::ensure!(
-        store.setting().has_builds_of(setting),
-        "a solver has changed since the run in {}: choose another --out to triage its scripts on this build",
-        run.root().display()
-    );
+    let mut store = import::of_run(run.root(), &session.setting())?;
+    if !session.has_made(&store, halt) {
+        say!("warning: a solver has changed since the run, so the run's own defects stay as they are");
+        return Ok(None);
+    }
     version::stamp(run.root())?;
-    store.set(setting.clone());
+    store.set(session.setting());
     // A triage with other options may have used this folder. From now on it is a view of the run's store.
     Store::read(out)?.inspect(|earlier| import::adopt(&mut store, earlier, &[]));
     store.save()?;
     rendered::keep_only(out, |name| name != names::STORE)?;
-    Ok(store)
+    Ok(Some(store))
 }
 
 struct Triaging<'a> {

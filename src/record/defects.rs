@@ -168,7 +168,7 @@ impl DefectStore {
 
     /// Records how a confirmation ended: the state, all runs, and what was found out. The list of the runs stays where they
     /// confirmed: a triage need not make them again.
-    pub(crate) fn conclude(
+    pub(super) fn conclude(
         &mut self,
         number: u32,
         state: DefectState,

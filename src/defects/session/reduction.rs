@@ -9,7 +9,7 @@ use crate::defects::examine::Work;
 use crate::defects::signature::Operators;
 use crate::defects::store::Entry;
 use crate::evaluate::runtime::ran_out;
-use crate::known::Modulo;
+use crate::known::{Modulo, Pattern};
 use crate::oracle::OracleError;
 use crate::oracle::references::as_read;
 use crate::reduce::property::{Judgement, Property, Rigour};
@@ -65,7 +65,7 @@ impl Session {
         let cores = self.cores(work, &is_over);
         let slow = self.slow(&cores)?;
         // The ladder's last step is shorter than the limit, and the reduction of a script that is answered would be in vain.
-        if entry.found.individual.is_some() {
+        if entry.found.individual.is_some() && entry.reduced.is_none() {
             let run = slow.screen_target(script, None, cores.limit, work.interrupt)?;
             if run.answer.is_solved() && !ran_out(&run, cores.limit) {
                 return Ok(Err(Dismissal::Answered));
@@ -75,7 +75,8 @@ impl Session {
         let needs_one = entry.signature().is_some_and(|it| !it.missing_rewrites.is_disjoint(&differing));
         let narrowed = entry.signature().filter(|it| it.sufficient && script == entry.script());
         let sufficient = narrowed.map(|it| &it.missing_rewrites);
-        let same_cause = SameRewrites { slow: &slow, session: self, work, differing, needs_one, sufficient };
+        let pattern = entry.pattern.as_ref().map(|(_, pattern)| pattern).filter(|pattern| pattern.occurs(script));
+        let same_cause = SameCause { slow: &slow, session: self, work, differing, needs_one, sufficient, pattern };
         let property = Modulo { property: &same_cause, known: &self.known };
         Ok(match reduce(script, &property, &cores.plan(), &|_, _, _| {}, work.interrupt)? {
             Some(reduction) => Ok(reduction),
@@ -87,8 +88,8 @@ impl Session {
     }
 }
 
-/// Being slow without a rewrite difference that the input lacks. A reducer puts in literals, and so readily meets new ones.
-struct SameRewrites<'a> {
+/// Being slow for the input's cause. A reducer puts in literals, and so readily meets other missing rewrites.
+struct SameCause<'a> {
     slow: &'a dyn Property,
     session: &'a Session,
     work: &'a Work<'a>,
@@ -96,22 +97,34 @@ struct SameRewrites<'a> {
     differing: Operators,
     /// Whether one of them is its cause.
     needs_one: bool,
+    /// What was learned of the input, if its reduction was paused.
+    pattern: Option<&'a Pattern>,
     /// The missing rewrite that is all that the input needs, if there is one.
     sufficient: Option<&'a Operators>,
 }
 
-impl Property for SameRewrites<'_> {
-    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+impl SameCause<'_> {
+    fn has_same_rewrites(&self, script: &Script) -> Result<bool, OracleError> {
         let differing = self.session.differing_operators(script, self.work)?;
-        if !differing.is_subset(&self.differing) || (self.needs_one && differing.is_empty()) {
+        Ok(differing.is_subset(&self.differing) && !(self.needs_one && differing.is_empty()))
+    }
+}
+
+impl Property for SameCause<'_> {
+    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+        if self.pattern.is_some_and(|pattern| !pattern.occurs(script)) {
             return Ok(Judgement::Fails);
         }
-        Ok(match (self.slow.judge(script, rigour, interrupt)?, self.sufficient.filter(|_| rigour == Rigour::Look)) {
-            (Judgement::Holds, Some(rewrite)) if !self.session.is_sufficient(script, rewrite, self.work)? => {
-                Judgement::Fails
-            }
-            (judgement, _) => judgement,
-        })
+        // Most scripts fail the first of the two checks, so the order decides the cost.
+        if self.needs_one && !self.has_same_rewrites(script)? {
+            return Ok(Judgement::Fails);
+        }
+        let judgement = self.slow.judge(script, rigour, interrupt)?;
+        let has_slipped = || match self.sufficient.filter(|_| rigour == Rigour::Look) {
+            Some(rewrite) => self.session.is_sufficient(script, rewrite, self.work).map(|is| !is),
+            None => Ok(!self.needs_one && !self.has_same_rewrites(script)?),
+        };
+        Ok(if judgement == Judgement::Holds && has_slipped()? { Judgement::Fails } else { judgement })
     }
 
     fn is_provisional(&self) -> bool {

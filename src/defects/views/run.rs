@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use super::List;
 use super::files::{OPTIONAL, of_defect};
 use super::list::why_dropped;
+use super::{ISSUE, List, REPORT_JSON, WITNESSES};
 use crate::defects::event::Dismissal;
 use crate::defects::store::Store;
 use crate::record::format::{DefectRecord, DefectState};
-use crate::record::{DefectStore, Findings, INSTANCE, RecordError, rendered};
+use crate::record::{DefectStore, INSTANCE, RecordError, rendered};
 
 /// Brings the folders up to date; `defects/` only `with_defects`.
 pub(crate) fn write_run(store: &mut Store, folders: &mut DefectStore, with_defects: bool) -> Result<(), RecordError> {
@@ -36,7 +36,7 @@ pub(crate) fn write_run(store: &mut Store, folders: &mut DefectStore, with_defec
                 .judged
                 .as_ref()
                 .and_then(|it| it.refusal().map(|it| &it.runs).or(it.evidence().map(|it| &it.runs)));
-            folders.conclude(record.number, state, reason, runs.map_or(&[], |runs| runs), Findings::default())?;
+            folders.restate(DefectRecord { state, reason, ..record.clone() }, runs.map_or(&[], |runs| runs))?;
         }
     }
     Ok(())
@@ -55,7 +55,7 @@ fn write_defects(store: &mut Store, folders: &mut DefectStore) -> Result<(), Rec
             wanted.remove(&number);
         } else {
             folders.demote(number, "another witness shows its cause".to_owned())?;
-            rendered::write(&folders.path(number), &BTreeMap::new(), &OPTIONAL)?;
+            rendered::write(&folders.path(number), &BTreeMap::new(), &[WITNESSES, REPORT_JSON, ISSUE])?;
         }
     }
     // First the numbers, which the reports name. A folder moves to `defects/` only when its report is in it.

@@ -9,7 +9,7 @@ use anyhow::{Context, bail, ensure};
 use super::TriageRequest;
 use crate::config::format_duration;
 use crate::defects::views::JSON;
-use crate::defects::{Dismissal, Fact, Found, Setting, Store, Stored, import};
+use crate::defects::{Dismissal, Examine, Fact, Found, Session, Setting, Store, Stored, import};
 use crate::job::input::{parsed, read as read_text};
 use crate::job::instances::{holds_defects, instances_of};
 use crate::job::known::add_known;
@@ -19,6 +19,7 @@ use crate::job::recorded::recorded;
 use crate::known::{self, Pattern};
 use crate::record::{names, version};
 use crate::smtlib::canonical::canonical_hash;
+use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
 
 /// Refuses limits that would confirm nothing, and a folder for the result that has something else in it.
@@ -69,7 +70,7 @@ pub(super) fn own_run(args: &TriageRequest) -> Option<PathBuf> {
     let run = runs_of_these_solvers(args).pop().filter(|_| args.inputs.len() == 1 && args.known.is_empty())?;
     let (config, _) = recorded(&run).ok()?;
     let has_limits = config.limit == args.limit && args.confirm_limit == Some(config.confirm.limit);
-    (has_limits && is_same(&args.out, &run.join(names::TRIAGE))).then_some(run)
+    (has_limits && args.out.ends_with(names::TRIAGE) && is_same(&args.out.with_file_name("."), &run)).then_some(run)
 }
 
 /// The patterns of `--known`, and those that every input got from `fuzz --known`. What only one run was told may be the defects
@@ -115,29 +116,41 @@ pub(super) fn inputs(args: &TriageRequest) -> anyhow::Result<Vec<(Found, Option<
 pub(super) fn store(
     args: &TriageRequest,
     inputs: Vec<(Found, Option<Dismissal>)>,
-    setting: &Setting,
-    known: &[Pattern],
+    (session, known): (&Session, &[Pattern]),
+    interrupt: &Interrupt,
 ) -> anyhow::Result<Store> {
     let mut runs = Vec::new();
     for root in runs_of_these_solvers(args) {
         let run = import::of_run(&root, &Setting::of_run(&recorded(&root)?.0))?;
         runs.push((root.join(names::DEFECTS), run));
     }
-    let mut store = Store::new(&args.out, setting.clone());
-    for (mut found, dismissal) in inputs {
-        let mut of_these_builds = runs.iter().filter(|(_, run)| run.setting().has_builds_of(setting));
-        found.confirmed_by_run = of_these_builds.any(|(defects, _)| PathBuf::from(&found.path).starts_with(defects));
-        let id = store.add(found);
-        dismissal.into_iter().for_each(|why| store.note(id, Fact::Dismissed(why)));
-    }
+    let mut store = Store::new(&args.out, session.setting());
     args.known.iter().try_for_each(|path| add_known(&mut store, path))?;
     if let ([(_, run)], 1) = (&runs[..], args.inputs.len()) {
         import::known_to(&mut store, run);
     }
+    runs.retain(|(_, run)| session.has_made(run, interrupt));
+    for (mut found, dismissal) in inputs {
+        found.confirmed_by_run = runs.iter().any(|(defects, _)| PathBuf::from(&found.path).starts_with(defects));
+        let id = store.add(found);
+        if let Some(why) = dismissal {
+            store.note(id, Fact::Dismissed(why));
+        }
+    }
     match Store::read(&args.out)? {
+        Some(earlier) if !session.has_made(&earlier, interrupt) => {}
         Some(earlier) if earlier.has_request_of(&store) => return Ok(earlier),
         Some(earlier) => import::adopt(&mut store, &earlier, known),
-        None => import::from_list(&mut store, &args.out),
+        None => {
+            let mut earlier = store.clone();
+            import::from_list(&mut earlier, &args.out);
+            earlier.group();
+            // The list in a run is a view of the run's store, which has more.
+            let is_view = args.out.with_file_name(names::STORE).is_file();
+            if !is_view && session.has_made(&earlier, interrupt) {
+                store = earlier;
+            }
+        }
     }
     for (_, run) in &runs {
         import::adopt(&mut store, run, known);

@@ -11,6 +11,7 @@ use super::super::format::{DefectRecord, DefectState};
 use super::super::rendered::write_if_changed;
 use super::runs::{CONFIRMATION, CONFIRMED, with_confirmation};
 use super::{DefectStore, INSTANCE, REPORT, RUNS, records_in, write_state};
+use crate::markdown::plain;
 use crate::oracle::performance::RunRow;
 
 impl DefectStore {
@@ -44,6 +45,20 @@ impl DefectStore {
 
     pub(super) fn next_number(&self) -> u32 {
         self.defects.last_key_value().map_or(1, |(number, _)| number + 1)
+    }
+
+    /// Says what became of a candidate, with the runs of its confirmation if it had one.
+    pub(crate) fn restate(&mut self, record: DefectRecord, runs: &[RunRow]) -> Result<(), RecordError> {
+        let [table, report] = [RUNS, REPORT].map(|name| self.path(record.number).join(name));
+        if !runs.is_empty() {
+            write_if_changed(&table, &with_confirmation(&table, runs)?)?;
+        }
+        let text = fs::read_to_string(&report).unwrap_or_default();
+        if let Some((before, rest)) = text.split_once("Not confirmed").filter(|_| text.starts_with("# Candidate")) {
+            let after = &rest[rest.find("\n\n```").unwrap_or(rest.len())..];
+            write_if_changed(&report, format!("{before}Not confirmed: {}.{after}", plain(&record.reason)).as_bytes())?;
+        }
+        self.change(record)
     }
 
     /// Makes a folder that of a defect, which these runs of this script have confirmed.
