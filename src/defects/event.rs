@@ -28,6 +28,8 @@ pub(crate) enum Event {
     /// About the candidate with this id. A later fact replaces an earlier one of its kind.
     Fact(usize, Fact),
     Spent(Expense),
+    /// Ends the lines of one step, which count together or not at all.
+    Saved,
 }
 
 /// The solvers and limits that the facts hold for.

@@ -11,6 +11,7 @@ use crate::oracle::OracleError;
 use crate::oracle::performance::{Confirmed, Reason, RunRow, Verdict};
 use crate::record::RecordError;
 use crate::reduce::property::Meter;
+use crate::smtlib::canonical::canonical_hash;
 use crate::smtlib::script::Script;
 use crate::solver::process::Interrupt;
 
@@ -134,17 +135,19 @@ impl<'a> Work<'a> {
         Ok(())
     }
 
-    /// A reduction can end just above its limit. Then a wider copy is tried, and then the script before the reduction.
+    /// A reduction can end just above its limit, or at an answer that nobody verifies.
+    /// Then a wider copy is tried, and then the script before the reduction.
     fn confirm(&mut self, entry: &Entry, examiner: &dyn Examine) -> Result<Judgement, OracleError> {
         let widened = entry.reduced.as_ref().and_then(|reduced| reduced.widened.as_ref());
         let script = widened.map_or(entry.script(), |widened| &widened.0);
         let first = self.judge(script, false, entry, examiner)?;
-        if !is_answered(&first) || first.refusal().is_some_and(|refusal| !refusal.contradictions.is_empty()) {
+        if first.refusal().is_none_or(|refusal| !refusal.contradictions.is_empty()) {
             return Ok(first);
         }
         let before = entry.narrowed.as_ref().map_or(&entry.found.script.0, |form| &form.script.0);
-        let before = Some(before).filter(|before| before.tokens() > script.tokens());
-        for other in examiner.widened(script, self)?.iter().chain(before) {
+        let before = Some(before).filter(|before| canonical_hash(before) != canonical_hash(script));
+        let wider = if is_answered(&first) { examiner.widened(script, self)? } else { None };
+        for other in wider.iter().chain(before) {
             let judged = self.judge(other, false, entry, examiner)?;
             if judged.evidence().is_some() {
                 return Ok(judged);

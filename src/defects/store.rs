@@ -173,6 +173,7 @@ impl Store {
 
     fn apply(&mut self, event: Event) {
         match event {
+            Event::Saved => {}
             Event::Setting(setting) => self.setting = *setting,
             Event::Found(found) => {
                 self.individuals.extend(found.individual.clone());

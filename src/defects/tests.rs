@@ -134,6 +134,7 @@ fn a_store_that_is_cut_anywhere_opens_and_goes_on_and_damage_names_its_line() {
     let folder = tempfile::tempdir().expect("a folder");
     let (mut store, file) = (empty(folder.path()), folder.path().join("defects.jsonl"));
     let id = witness(&mut store, AT, |_| {});
+    store.save().expect("writable");
     confirm(&mut store, id);
     store.save().expect("writable");
     let whole = fs::read_to_string(&file).expect("the store");

@@ -1,4 +1,5 @@
-//! A file of JSON lines that only grows. A line without its end is what a killed process left, and the next append replaces it.
+//! A file of JSON lines that only grows. Each append ends with the line `"saved"`. What follows the last such line is what a
+//! killed process left, and the next append replaces it.
 
 use std::fs;
 use std::path::Path;
@@ -9,13 +10,18 @@ use serde::de::DeserializeOwned;
 use super::error::RecordError;
 use super::file::{AppendFile, write_atomically};
 
+/// The type of the values must read this too.
+const SAVED: &str = "\"saved\"";
+
 /// The values and the bytes that they take; none if there is no such file. `advice` says what to do about damage.
 pub(crate) fn read<T: DeserializeOwned>(path: &Path, advice: &str) -> Result<(Vec<T>, u64), RecordError> {
     let bytes = match fs::read(path) {
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => Vec::new(),
         bytes => bytes.map_err(RecordError::read(path))?,
     };
-    let whole = &bytes[..memchr::memrchr(b'\n', &bytes).map_or(0, |last| last + 1)];
+    let end_of = |mark: usize| Some(mark + 2 + memchr::memchr(b'\n', &bytes[mark + 1..])?);
+    let end = memchr::memmem::rfind_iter(&bytes, &format!("\n{SAVED}")).find_map(end_of);
+    let whole = &bytes[..end.unwrap_or(0)];
     let values = serde_json::Deserializer::from_slice(whole.strip_prefix("\u{feff}".as_bytes()).unwrap_or(whole));
     let values: Result<Vec<T>, _> = values.into_iter().collect();
     Ok((values.map_err(|error| RecordError::damaged(path, format!("{error}; {advice}")))?, whole.len() as u64))
@@ -28,6 +34,7 @@ pub(crate) fn append<T: Serialize>(path: &Path, length: u64, values: &[T]) -> Re
         serde_json::to_writer(&mut bytes, value).map_err(|error| RecordError::damaged(path, error))?;
         bytes.push(b'\n');
     }
+    bytes.extend(format!("{SAVED}\n").bytes());
     if length == 0 {
         write_atomically(path, &bytes)?;
     } else {

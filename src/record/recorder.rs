@@ -239,6 +239,9 @@ impl Recorder {
     /// # Errors
     /// [`RecordError`] if they cannot be read, or written here.
     pub fn adopt_confirmations(&mut self, root: &std::path::Path) -> Result<(), RecordError> {
+        if root == self.directory.root() {
+            return Ok(());
+        }
         if root.join(names::STORE).is_file() {
             super::copy::copy(&root.join(names::STORE), &self.directory.path(names::STORE))?;
         }

@@ -6,7 +6,7 @@ use crate::record::format::DefectState;
 use crate::smtlib::parser::{ParseOptions, parse};
 use crate::triage::cause::CauseReport;
 
-/// A confirmed defect of one run.
+/// A defect of one run.
 #[derive(Debug)]
 pub(super) struct Reported<'a> {
     pub(super) run: &'a Run,
@@ -33,6 +33,21 @@ pub(super) fn of(study: &Study) -> Vec<Vec<Reported<'_>>> {
         }
     }
     causes
+}
+
+/// The possible causes that triages list, but have not confirmed.
+pub(super) fn unconfirmed(study: &Study) -> impl Iterator<Item = Reported<'_>> {
+    study.runs().flat_map(|run| {
+        let open = run.triaged.iter().flat_map(|it| &it.defects).filter(|it| !it.is_confirmed());
+        open.map(move |it| Reported {
+            run,
+            number: it.number,
+            script: &it.instance,
+            triaged: Some(it),
+            cause: None,
+            key: None,
+        })
+    })
 }
 
 fn of_run(run: &Run) -> Vec<Reported<'_>> {

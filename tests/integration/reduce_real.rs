@@ -268,5 +268,5 @@ fn a_script_with_two_defects_is_peeled_and_shows_both() {
     let left = triage(&folder.path().join("again"), &[&first]);
     let texts: Vec<String> = left["defects"].as_array().expect("a list").iter().map(pattern).collect();
     assert_eq!(texts.len(), 1, "{left}");
-    assert!(!texts[0].is_empty() && texts[0] != pattern(&defects[0]), "{left}");
+    assert!(!texts[0].is_empty() && texts[0] != fs::read_to_string(&first).expect("a pattern"), "{left}");
 }

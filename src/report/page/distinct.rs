@@ -38,6 +38,11 @@ pub(super) fn write(out: &mut String, study: &Study) -> bool {
     if !found.is_empty() {
         table(out, &HEADINGS, found.iter().take(SHOWN).map(|cause| (cells(cause), Some(below(cause)))));
     }
+    let open: Vec<_> = causes::unconfirmed(study).take(SHOWN).map(|it| [it]).collect();
+    if !open.is_empty() {
+        out.push_str("<h3>Not confirmed, and not counted</h3>\n");
+        table(out, &HEADINGS, open.iter().map(|cause| (cells(cause), Some(below(cause)))));
+    }
     true
 }
 

@@ -235,23 +235,23 @@ fn distinct_defects_come_first_reduced_and_what_was_found_is_folded() {
     add_triage(&root);
     let (_, page) = report(&[&root], &root.join("report"));
     let place = |text: &str| page.find(text).unwrap_or_else(|| panic!("{text}"));
-    assert!(page.contains("<b>2</b><span>distinct defects</span><small>1 confirmed</small>"));
-    assert!(
-        page.contains("2 distinct defects, 1 confirmed")
-            && page.contains("The triage was stopped before its end: run.")
-    );
-    let order =
-        ["<h3>Distinct defects</h3>", "small1", "large001", "small2", "All candidates and defects as they were found"];
+    assert!(page.contains("has 1 confirmed performance defect;") && page.contains("<b>1</b><span>confirmed defect<"));
+    assert!(page.contains("1 distinct defect, one") && page.contains("The triage was stopped before its end: run."));
+    let order = [
+        "<h3>Distinct defects</h3>",
+        "small1",
+        "large001",
+        "Not confirmed, and",
+        "small2",
+        "All candidates and defects as they were found",
+    ];
     assert!(order.windows(2).all(|pair| place(pair[0]) < place(pair[1])), "the reduced instance comes first");
     assert!(page.contains("Found as 001, 004.") && page.contains("Probably the same as 001: the same operators"));
     assert!(page.contains("stable") && page.contains("not tried"));
     let triage = fs::read_to_string(root.join("triage/triage.json")).unwrap();
     let list: serde_json::Value = serde_json::from_str(&triage).unwrap();
     fs::write(root.join("triage/triage.json"), list["defects"].to_string()).unwrap();
-    assert!(
-        report(&[&root], &root.join("report")).1.contains("2 distinct defects, 1 confirmed"),
-        "as it once was written"
-    );
+    assert!(report(&[&root], &root.join("report")).1.contains("1 distinct defect, one"), "as it once was written");
 }
 
 #[test]
