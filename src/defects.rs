@@ -24,7 +24,7 @@ pub(crate) use plan::{Plan, Searched};
 pub(crate) use probes::probes;
 pub(crate) use session::{Session, Solvers};
 pub(crate) use signature::{Operators, Signature};
-pub(crate) use steps::{Step, Told, advance, is_pending};
+pub(crate) use steps::{Stage, Step, Told, advance, is_pending};
 pub(crate) use store::{Entry, Store};
 
 #[cfg(test)]

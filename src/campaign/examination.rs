@@ -4,7 +4,7 @@ use std::time::{Duration, Instant};
 
 use super::released::Released;
 use super::{Campaign, CampaignError, Source, StopReason};
-use crate::defects::{self, Examine, Plan, Searched, Step, Store, Told, advance, import, is_pending, views};
+use crate::defects::{self, Examine, Plan, Searched, Stage, Step, Store, Told, advance, import, is_pending, views};
 use crate::smtlib::printer::assertions_in_brief;
 
 /// The most that a run goes past its budget of wall time.
@@ -79,8 +79,13 @@ impl<'a> Campaign<'a> {
         ending: Option<StopReason>,
     ) -> Result<bool, CampaignError> {
         let (monitor, mut has_advanced) = (self.setup.monitor, false);
-        let tell = |Told { step, entry, result }: Told<'_>| {
+        let tell = |Told { step, entry, stage }: Told<'_>| {
             let number = entry.found.name.parse().unwrap_or(0);
+            let result = match stage {
+                Stage::Begun => None,
+                Stage::Ran(runs) => return monitor.confirmation_run(runs, examiner.usual_runs()),
+                Stage::Ended(result) => Some(result),
+            };
             match step {
                 Step::Confirm => monitor.confirmation(number, result.as_deref()),
                 _ => monitor.learning(number, result.as_deref()),

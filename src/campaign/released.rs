@@ -111,6 +111,10 @@ impl Examine for Released<'_> {
         self.confirm.ok_or(OracleError::Interrupted)?.confirm(script, runs.0, runs.1, interrupt)
     }
 
+    fn usual_runs(&self) -> Option<u32> {
+        self.confirm?.usual_runs()
+    }
+
     fn report(&self, script: &Script, confirmed: &Confirmed) -> String {
         self.confirm.map(|confirm| confirm.report(script, confirmed)).unwrap_or_default()
     }

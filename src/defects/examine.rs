@@ -59,6 +59,9 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
         interrupt: &Interrupt,
     ) -> Result<Verdict, OracleError>;
 
+    /// How many runs a first confirmation usually has.
+    fn usual_runs(&self) -> Option<u32>;
+
     /// The evidence in Markdown.
     fn report(&self, script: &Script, confirmed: &Confirmed) -> String;
 
@@ -92,7 +95,6 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
 }
 
 /// One step on one candidate. What it has noted is stored even if it is interrupted.
-#[derive(Debug)]
 pub(crate) struct Work<'a> {
     /// The patterns that were learned so far.
     pub(crate) learned: &'a [Pattern],
@@ -101,11 +103,21 @@ pub(crate) struct Work<'a> {
     pub(crate) facts: Vec<Fact>,
     pub(super) parts: Vec<Script>,
     pub(super) most_seconds: f64,
+    /// Is told how many runs of a confirmation have ended.
+    pub(super) on_runs: &'a (dyn Fn(u32) + Sync),
 }
 
 impl<'a> Work<'a> {
     pub(super) fn new(learned: &'a [Pattern], most_seconds: f64, interrupt: &'a Interrupt) -> Self {
-        Work { learned, interrupt, meter: Meter::default(), facts: Vec::new(), parts: Vec::new(), most_seconds }
+        Work {
+            learned,
+            interrupt,
+            meter: Meter::default(),
+            facts: Vec::new(),
+            parts: Vec::new(),
+            most_seconds,
+            on_runs: &|_| {},
+        }
     }
 
     pub(super) fn is_over(&self) -> bool {
@@ -171,7 +183,9 @@ impl<'a> Work<'a> {
         let runs = Mutex::new(known.to_vec());
         let on_run = |run: &RunRow| {
             self.meter.add(&run.timed, false);
-            runs.lock().unwrap_or_else(PoisonError::into_inner).push(run.clone());
+            let mut runs = runs.lock().unwrap_or_else(PoisonError::into_inner);
+            runs.push(run.clone());
+            (self.on_runs)(runs.len() as u32);
         };
         let verdict = examiner.verdict(script, is_full, (known, &on_run), self.interrupt);
         let script = Stored(script.clone());

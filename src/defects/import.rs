@@ -25,14 +25,13 @@ pub(crate) fn begun(root: &Path, setting: &Setting) -> Result<Store, RecordError
     Store::read(root)?.map_or_else(|| released::of_run(root, setting), Ok)
 }
 
-/// Takes in the new candidates of the generations before this one, and says whether there were any. They are ordered by
+/// Takes in the new candidates of the generations before this one. They are ordered by
 /// individual, because folders are numbered in the order in which evaluations end.
-pub(crate) fn from_folders(store: &mut Store, folders: &DefectStore, before: u32) -> Result<bool, RecordError> {
+pub(crate) fn from_folders(store: &mut Store, folders: &DefectStore, before: u32) -> Result<(), RecordError> {
     let is_new = |store: &Store, it: &DefectRecord| !store.individuals.contains(&(it.id, it.class.clone()));
     let mut new: Vec<&DefectRecord> = folders.all().filter(|it| it.generation < before && is_new(store, it)).collect();
     new.sort_by_key(|record| record.id);
-    new.iter().try_for_each(|record| add_folder(store, folders, record).map(drop))?;
-    Ok(!new.is_empty())
+    new.iter().try_for_each(|record| add_folder(store, folders, record).map(drop))
 }
 
 fn add_folder(store: &mut Store, folders: &DefectStore, record: &DefectRecord) -> Result<usize, RecordError> {

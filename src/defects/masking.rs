@@ -3,7 +3,7 @@
 use rustc_hash::FxHashMap;
 
 use super::signature::{Operators, applications, operator_of};
-use crate::operator::declarations::{assertion_point, declare, taken_names, tidy, untaken_name};
+use crate::operator::declarations::{assertion_point, fresh_variable, taken_names, tidy};
 use crate::smtlib::script::{Command, Script};
 use crate::smtlib::signature::table;
 use crate::smtlib::sort::Sort;
@@ -26,10 +26,7 @@ pub(super) fn masked(script: &Script, operator: &str) -> Option<Script> {
     let (mut masked, mut taken, mut variables) = (script.clone(), taken_names(script), FxHashMap::default());
     for term in script.terms.subterms(script.assertions()) {
         if operator_of(&script.terms, term) == Some(operator) && script.terms.is_closed(term) {
-            let (name, sort) = (untaken_name(|name| taken.contains(&name)), script.terms.sort(term));
-            taken.insert(name);
-            declare(&mut masked, name, sort);
-            variables.insert(term, masked.terms.constant(name, sort));
+            variables.insert(term, fresh_variable(&mut masked, &mut taken, script.terms.sort(term)));
         }
     }
     (!variables.is_empty()).then(|| replaced(masked, &variables))
@@ -39,12 +36,7 @@ pub(super) fn masked(script: &Script, operator: &str) -> Option<Script> {
 /// finds out that this equals the argument: the equation is asserted once for each value of a fresh Boolean.
 pub(super) fn hidden(script: &Script, operator: &str) -> Option<Script> {
     let (mut out, mut taken) = (script.clone(), taken_names(script));
-    let mut fresh = |out: &mut Script, sort| {
-        let name = untaken_name(|name| taken.contains(&name));
-        taken.insert(name);
-        declare(out, name, sort);
-        out.terms.constant(name, sort)
-    };
+    let mut fresh = |out: &mut Script, sort| fresh_variable(out, &mut taken, sort);
     let (mut by, switch) = (FxHashMap::default(), fresh(&mut out, Sort::BOOL));
     let cases = [switch, applied(&mut out.terms, "not", &[switch])?];
     for (term, _) in applications(script).filter(|&(term, name)| name == operator && script.terms.is_closed(term)) {
@@ -60,6 +52,13 @@ pub(super) fn hidden(script: &Script, operator: &str) -> Option<Script> {
         by.insert(term, out.terms.with_arguments(term, &arguments));
     }
     Some(replaced(out, &by))
+}
+
+/// The script with nothing asserted or asked. It keeps all terms.
+pub(super) fn declarations(script: &Script) -> Script {
+    let mut declarations = script.clone();
+    declarations.commands.retain(|it| matches!(it, Command::SetLogic(_) | Command::Declare(_) | Command::Define(_)));
+    declarations
 }
 
 /// The application of an operator, if it takes these arguments.

@@ -3,23 +3,28 @@
 
 use std::collections::BTreeMap;
 
+use rustc_hash::FxHashMap;
+
 use super::event::Event;
 use super::examine::{Examine, Work};
-use super::masking::without_cause;
+use super::masking::{applied, declarations, without_cause};
 use super::store::Store;
+use crate::operator::declarations::{fresh_variable, taken_names, tidy};
 use crate::oracle::OracleError;
 use crate::random::{FuzzRng, below};
-use crate::smtlib::script::Script;
+use crate::smtlib::script::{Command, Script};
+use crate::smtlib::sort::Sort;
+use crate::smtlib::term::TermId;
 use crate::solver::process::Interrupt;
 use crate::triage::expenses::{Expense, Purpose};
 
 /// Fresh scripts whose terms are compared before one generation.
-const COMPARED: usize = 12;
+const COMPARED: usize = 24;
 /// Probes of one operator in one generation, and of all.
 const PER_OPERATOR: usize = 6;
 const MOST: usize = 18;
 /// Comparing may take so many CPU seconds, and then this share of the search.
-const FIRST_SECONDS: f64 = 10.0;
+const FIRST_SECONDS: f64 = 20.0;
 const SHARE: f64 = 0.03;
 
 /// The probes for the next generation of a search whose evaluations took `searched` CPU seconds.
@@ -51,4 +56,37 @@ pub(crate) fn probes(
     }
     probes.truncate(MOST);
     Ok(probes)
+}
+
+/// The probes of one operator's rewrites. The contexts are the terms around them in the script, and costly operators: a solver
+/// that proves two terms equal when it is asked to may not see that they are equal as arguments.
+pub(super) fn of_rewrite(script: &Script, results: &FxHashMap<TermId, TermId>, operator: &str) -> Vec<Script> {
+    let (mut base, mut taken, mut pairs) = (declarations(script), taken_names(script), Vec::new());
+    for term in script.terms.subterms(script.assertions()).filter(|&term| script.terms.is_closed(term)) {
+        let (other, sort) = (base.terms.substitute(term, |_, it| results.get(&it).copied()), script.terms.sort(term));
+        if other == term {
+            continue;
+        }
+        pairs.extend((sort != Sort::REGLAN).then_some((term, other)));
+        if results.contains_key(&term) {
+            let (costly, sort) = if operator.starts_with("str.") {
+                (&["str.<", "str.contains", "str.at", "str.in_re"][..], Sort::STRING)
+            } else {
+                (&["bvmul", "bvurem", "*", "mod"][..], sort)
+            };
+            let variable = fresh_variable(&mut base, &mut taken, sort);
+            for name in costly {
+                let [one, two] = [term, other].map(|it| applied(&mut base.terms, name, &[variable, it]));
+                pairs.extend(one.zip(two));
+            }
+        }
+    }
+    let probe = |(term, other)| {
+        let mut probe = base.clone();
+        let root = applied(&mut probe.terms, "distinct", &[term, other])?;
+        probe.commands.extend([Command::Assert(root), Command::CheckSat]);
+        tidy(&mut probe);
+        Some(probe.compacted())
+    };
+    pairs.into_iter().filter_map(probe).collect()
 }

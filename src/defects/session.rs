@@ -41,7 +41,9 @@ const TRIVIAL_FACTOR: f64 = 5.0;
 const SHORTEST_QUICK: Duration = Duration::from_millis(60);
 /// Short runs get the limit divided by this: samples, variants, and the seeds of a first confirmation.
 const SHORT_SHARE: u32 = 4;
-const SHORTEST_SHORT: Duration = Duration::from_millis(250);
+const SHORTEST_SHORT: Duration = Duration::from_millis(125);
+/// CPU time for which a witness is sampled. It does not depend on the limit, so that stacks of different runs compare.
+const SAMPLED: Duration = Duration::from_millis(250);
 const FIRST_SEEDS: u32 = 4;
 
 /// The solvers of a session.
@@ -117,6 +119,10 @@ impl Session {
 
     pub(crate) fn short_limit(&self) -> Duration {
         (self.limits.search_limit / SHORT_SHARE).max(SHORTEST_SHORT).min(self.limits.search_limit)
+    }
+
+    fn first_limits(&self) -> ConfirmSettings {
+        ConfirmSettings { runs: 1, seeds: FIRST_SEEDS, ..self.limits }
     }
 
     /// Whether a store is of these builds. A library, or the program behind a wrapper, can change while the executable stays the
@@ -248,10 +254,14 @@ impl Examine for Session {
         let (settings, seed_limit) = if is_full || runs.0.len() >= self.limits.usual_runs() as usize {
             (self.limits, self.limits.search_limit)
         } else {
-            (ConfirmSettings { runs: 1, seeds: FIRST_SEEDS, ..self.limits }, self.short_limit())
+            (self.first_limits(), self.short_limit())
         };
         Confirmation { target: &self.target, reference, verifiers: &verifiers, settings, pool: &self.pool }
             .confirm_with((script, seed_limit), runs.0, runs.1, interrupt)
+    }
+
+    fn usual_runs(&self) -> Option<u32> {
+        Some(self.first_limits().usual_runs())
     }
 
     fn report(&self, script: &Script, confirmed: &Confirmed) -> String {
@@ -298,7 +308,7 @@ impl Examine for Session {
             }
             Step::Locate => {
                 let solvers = (self.target.solver(), self.references.first().unwrap_or(self.target.solver()));
-                let sampling = (&self.sampler, self.short_limit());
+                let sampling = (&self.sampler, self.short_limit().max(SAMPLED));
                 Fact::Located(Box::new(Location::of(entry.reported(), solvers, sampling, &work.meter, work.interrupt)?))
             }
             _ => Fact::Explained(Box::new(self.explain(entry, work)?)),

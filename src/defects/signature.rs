@@ -113,9 +113,9 @@ impl Signature {
         self.operators.iter().any(|name| !PREDICATES.contains(&name.as_str()))
     }
 
-    /// Whether it has so many operators that its script is costly to reduce.
+    /// Whether a search will likely find a better witness: it has many operators, or needs more than its missing rewrite.
     pub(super) fn is_vague(&self) -> bool {
-        !self.known_limit && !self.sufficient && self.operators.len() > 2
+        !self.known_limit && !self.sufficient && (self.operators.len() > 2 || !self.missing_rewrites.is_empty())
     }
 
     /// Keeps only the operators of a pattern, which is slow in fresh scripts without the others.

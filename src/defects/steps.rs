@@ -20,7 +20,7 @@ pub(crate) enum Step {
     Narrow,
     /// Reduces a candidate of no known cause.
     Reduce,
-    /// The same for one with many operators. A search soon finds a simpler script of most such causes.
+    /// The same for a vague one. A search soon finds a simpler script of most such causes.
     ReduceVague,
     /// Reduces a candidate whose attribution is doubtful, or that promises a better witness.
     Check,
@@ -57,8 +57,16 @@ impl Step {
 pub(crate) struct Told<'a> {
     pub(crate) step: Step,
     pub(crate) entry: &'a Entry,
-    /// `None` when the step begins. Empty if the result is not worth a line.
-    pub(crate) result: Option<String>,
+    pub(crate) stage: Stage,
+}
+
+#[derive(Debug)]
+pub(crate) enum Stage {
+    Begun,
+    /// So many runs of a confirmation have ended.
+    Ran(u32),
+    /// With its result, which is empty if it is not worth a line.
+    Ended(String),
 }
 
 /// Does the most useful step that the plan allows, for as many candidates as there are jobs, and saves the store. Returns the
@@ -67,20 +75,22 @@ pub(crate) fn advance(
     store: &mut Store,
     examiner: &dyn Examine,
     plan: &Plan,
-    tell: &dyn Fn(Told<'_>),
+    tell: &(dyn Fn(Told<'_>) + Sync),
     interrupt: &Interrupt,
 ) -> Result<Option<Step>, Error> {
     let Some((step, mut ids)) = next(store, examiner, plan).filter(|_| !interrupt.is_set()) else { return Ok(None) };
     let (count, most_seconds) = plan.batch(store, step, ids.len().min(examiner.jobs()));
     ids.truncate(count);
     for &id in &ids {
-        tell(Told { step, entry: &store.entries[id], result: None });
+        tell(Told { step, entry: &store.entries[id], stage: Stage::Begun });
     }
     let learned = if step == Step::Narrow { Vec::new() } else { store.patterns() };
     let examine = |id: usize| {
-        let mut work = Work::new(&learned, most_seconds, interrupt);
-        let result = isolated(|| work.run(step, &store.entries[id], examiner));
-        (work, result)
+        let entry = &store.entries[id];
+        let on_runs = &|runs| tell(Told { step, entry, stage: Stage::Ran(runs) });
+        let mut work = Work { on_runs, ..Work::new(&learned, most_seconds, interrupt) };
+        let result = isolated(|| work.run(step, entry, examiner));
+        (work.meter.spent(), work.parts, work.facts, result)
     };
     // Threads of their own, because each waits for runs in the examiner's pool.
     let worked: Vec<_> = std::thread::scope(|scope| {
@@ -89,18 +99,20 @@ pub(crate) fn advance(
         std::iter::once(examine(ids[0])).chain(joined).collect()
     });
     let mut failure = None;
-    for (&id, (work, result)) in ids.iter().zip(worked) {
-        store.append(Event::Spent(Expense { purpose: step.purpose(), spent: work.meter.spent() }));
+    for (&id, (spent, parts, facts, result)) in ids.iter().zip(worked) {
+        store.append(Event::Spent(Expense { purpose: step.purpose(), spent }));
         match step.purpose() {
-            Purpose::Attribution => store.narrowing += work.meter.spent().solver_seconds,
+            Purpose::Attribution => store.narrowing += spent.solver_seconds,
             Purpose::Reductions => store.narrowing = 0.0,
             _ => {}
         }
-        for script in work.parts {
+        for script in parts {
             let whole = &store.entries[id].found;
             store.add(Found { script: Stored(script), part_of: whole.part_of.or(Some(id)), ..whole.clone() });
         }
-        work.facts.into_iter().for_each(|fact| store.note(id, fact));
+        for fact in facts {
+            store.note(id, fact);
+        }
         match result {
             Ok(Ok(())) => {}
             Ok(Err(error)) => {
@@ -117,7 +129,7 @@ pub(crate) fn advance(
     store.save()?;
     for id in ids {
         let result = if store.done.contains(&(step, id)) { result_of(store, step, id) } else { String::new() };
-        tell(Told { step, entry: &store.entries[id], result: Some(result) });
+        tell(Told { step, entry: &store.entries[id], stage: Stage::Ended(result) });
     }
     match failure {
         Some(error) if !error.is_interrupt() => Err(error),

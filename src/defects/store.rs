@@ -83,6 +83,7 @@ impl Entry {
     }
 
     fn take(&mut self, fact: Fact) {
+        let is_form = matches!(fact, Fact::Narrowed(_) | Fact::Reduced(_));
         match fact {
             Fact::Dismissed(why) => self.dismissed = Some(why),
             Fact::Narrowed(form) => self.narrowed = Some(form),
@@ -110,7 +111,9 @@ impl Entry {
         if let (Some(signature), Some((learned, _))) = (signature, &self.pattern) {
             signature.restrict_to(&learned.text);
         }
-        (self.tokens, self.shape) = (self.script().tokens(), shape(self.script()));
+        if is_form {
+            (self.tokens, self.shape) = (self.script().tokens(), shape(self.script()));
+        }
     }
 }
 

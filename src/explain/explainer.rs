@@ -37,11 +37,8 @@ pub(crate) struct Observed {
 pub(crate) struct Explainer {
     counting: Result<(Observe, FunctionTable), String>,
     /// CPU time of the runs on scaled copies.
-    pub(crate) scaled: Limits,
+    scaled: Limits,
 }
-
-/// CPU time of the runs on scaled copies where nobody says another.
-const SCALED: Limits = Limits { each: Duration::from_secs(5), all: Duration::from_secs(60) };
 
 impl Explainer {
     /// Opens the instrumented build that is `named`, which must be there, or that of the target, if it is there.
@@ -52,7 +49,7 @@ impl Explainer {
     pub(crate) fn open(
         target: &Solver,
         named: Option<&SolverSpec>,
-        observed: Observed,
+        (observed, scaled): (Observed, Limits),
         profiles: &Profiles,
         cache: &Cache,
         interrupt: &Interrupt,
@@ -61,7 +58,7 @@ impl Explainer {
             Ok(solver) => Ok(counting(solver, observed, cache, interrupt)?),
             Err(reason) => Err(reason),
         };
-        Ok(Explainer { counting, scaled: SCALED })
+        Ok(Explainer { counting, scaled })
     }
 
     /// Whether there is an instrumented build.

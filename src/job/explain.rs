@@ -97,8 +97,8 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     premise::check(args, (&script, relative.as_ref()), (&prover, &reference), interrupt)?;
     let named = args.instrumented.as_ref();
     let observed = Observed { cpu: args.observe_limit, soft: args.observe_soft_limit };
-    let mut explainer = Explainer::open(&target, named, observed, &profiles, &cache, interrupt)?;
-    explainer.scaled = Limits { each: args.limit, all: args.budget };
+    let scaled = Limits { each: args.limit, all: args.budget };
+    let explainer = Explainer::open(&target, named, (observed, scaled), &profiles, &cache, interrupt)?;
     let pool = rayon::ThreadPoolBuilder::new().num_threads(args.jobs.get()).build().context("cannot start threads")?;
     let explanation = Explanation {
         where_time_goes: explainer.where_time_goes(&script, relative.as_ref(), interrupt)?,

@@ -13,7 +13,7 @@ use anyhow::Context;
 use crate::config::{Config, Settings};
 use crate::console::{progress, say};
 use crate::defects::views::{self, CLUSTERS, LIST, List, REPORT};
-use crate::defects::{Dismissal, Examine, Plan, Session, Step, Store, Told, advance, import, is_pending};
+use crate::defects::{Dismissal, Examine, Plan, Session, Stage, Step, Store, Told, advance, import, is_pending};
 use crate::exit::NotWritten;
 use crate::job::fuzz::aftermath::recount;
 use crate::job::recorded::recorded;
@@ -165,9 +165,12 @@ fn store_of_run(run: &RunDirectory, out: &Path, session: &Session, halt: &Interr
     version::stamp(run.root())?;
     store.set(session.setting());
     // A triage with other options may have used this folder. From now on it is a view of the run's store.
-    Store::read(out)?.inspect(|earlier| import::adopt(&mut store, earlier, &[]));
-    store.save()?;
-    rendered::keep_only(out, |name| name != names::STORE)?;
+    if let Some(earlier) = Store::read(out)? {
+        import::adopt(&mut store, &earlier, &[]);
+        store.save()?;
+        let kept = rendered::set_aside(out)?;
+        say!("{} had a triage with other options, which is now in {}", out.display(), kept.display());
+    }
     Ok(Some(store))
 }
 
@@ -180,8 +183,10 @@ struct Triaging<'a> {
 impl Triaging<'_> {
     fn advance_all(&self, store: &mut Store, further: &[Step], halt: &Interrupt) -> anyhow::Result<()> {
         let free = if self.args.extent == Extent::Counts { 0.0 } else { store.seconds() };
-        let tell = |Told { entry, result, .. }: Told<'_>| {
-            if let Some(result) = result.filter(|result| !result.is_empty()) {
+        let tell = |Told { entry, stage, .. }: Told<'_>| {
+            if let Stage::Ended(result) = stage
+                && !result.is_empty()
+            {
                 progress!("{}: {result}", entry.found.name);
             }
         };

@@ -6,7 +6,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::asserted;
 use super::wider::{is_extension, is_wider};
-use crate::operator::declarations::{declare, taken_names, untaken_name};
+use crate::operator::declarations::{fresh_variable, taken_names};
 use crate::smtlib::script::{Command, Script};
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
@@ -166,10 +166,8 @@ impl Pattern {
         let mut taken: FxHashSet<Symbol> = taken_names(&script);
         let mut variables: FxHashMap<TermId, TermId> = FxHashMap::default();
         for &term in &found {
-            let (name, sort) = (untaken_name(|name| taken.contains(&name)), script.terms.sort(term));
-            taken.insert(name);
-            declare(&mut script, name, sort);
-            variables.insert(term, script.terms.constant(name, sort));
+            let sort = script.terms.sort(term);
+            variables.insert(term, fresh_variable(&mut script, &mut taken, sort));
         }
         let Script { commands, terms } = &mut script;
         for root in commands.iter_mut().filter(|each| asks(each)).flat_map(Command::terms_mut) {

@@ -194,6 +194,14 @@ pub fn fresh_name(script: &Script, mut taken: impl FnMut(Symbol) -> bool) -> Sym
     untaken_name(|name| names.contains(&name) || taken(name))
 }
 
+/// Declares a variable whose name is not among the `taken` ones, and adds it to them.
+pub(crate) fn fresh_variable(script: &mut Script, taken: &mut FxHashSet<Symbol>, sort: Sort) -> TermId {
+    let name = untaken_name(|name| taken.contains(&name));
+    taken.insert(name);
+    declare(script, name, sort);
+    script.terms.constant(name, sort)
+}
+
 /// The first name `varN` that `taken` does not refuse.
 pub fn untaken_name(mut taken: impl FnMut(Symbol) -> bool) -> Symbol {
     let mut number = 0_u32;

@@ -36,11 +36,11 @@ impl CauseReport {
             }
             () if self.missing_rewrite => format!(
                 "The cause is {summary}: `(simplify TERM)` gives another result in the reference, and the target is quick with \
-                 that result in place of the term. If the term's arguments are hidden from its rewriter, the reference {}.",
+                 that result in place of the term. {}.",
                 if self.sufficient {
-                    "is slow too"
+                    "The reference is slow too if the term's arguments are hidden from its rewriter"
                 } else {
-                    "stays quick, so the target may lack something else as well"
+                    "The target may lack something else as well"
                 }
             ),
             () => format!("The script needs {summary} to be slow."),

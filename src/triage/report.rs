@@ -46,7 +46,7 @@ pub struct PatternReport {
     pub slow: u32,
     /// Fresh scripts with it that were tried.
     pub tried: u32,
-    /// Members that were not reduced, because the target is quick where it is taken out of them.
+    /// Members that were not reduced, and have it in the part that they need to be slow.
     pub explains: usize,
 }
 

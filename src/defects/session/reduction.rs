@@ -1,24 +1,22 @@
 //! Reduces a narrowed candidate without letting it slip to another cause, and samples the result's stacks.
 
-use std::time::Duration;
-
-use super::Session;
 use super::narrowing::looks_slow;
+use super::{SAMPLED, Session};
 use crate::defects::event::{Dismissal, Fact, Form, Reduced, Stored};
 use crate::defects::examine::Work;
-use crate::defects::signature::Operators;
+use crate::defects::signature::{Operators, applications};
 use crate::defects::store::Entry;
 use crate::evaluate::runtime::ran_out;
 use crate::known::{Modulo, Pattern};
 use crate::oracle::OracleError;
 use crate::oracle::references::as_read;
-use crate::reduce::property::{Judgement, Property, Rigour};
+use crate::reduce::property::{Judgement, Property, Rigour, Slow};
 use crate::reduce::{Ended, Reduction, reduce};
 use crate::smtlib::script::Script;
 use crate::solver::process::Interrupt;
 
-/// CPU time for which a witness is sampled. It does not depend on the limit, so that stacks of different runs compare.
-const SAMPLED: Duration = Duration::from_millis(250);
+/// The target is first asked for a quick check's limit divided by this.
+const TRIVIAL_SHARE: u32 = 3;
 
 impl Session {
     /// The reduced form or a dismissal. After an interrupt it is a narrowed form, from which the next reduction goes on.
@@ -90,7 +88,7 @@ impl Session {
 
 /// Being slow for the input's cause. A reducer puts in literals, and so readily meets other missing rewrites.
 struct SameCause<'a> {
-    slow: &'a dyn Property,
+    slow: &'a Slow<'a>,
     session: &'a Session,
     work: &'a Work<'a>,
     /// The operators at which target and reference simplify the input differently.
@@ -112,10 +110,16 @@ impl SameCause<'_> {
 
 impl Property for SameCause<'_> {
     fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
-        if self.pattern.is_some_and(|pattern| !pattern.occurs(script)) {
+        let lacks_operator = self.needs_one && !applications(script).any(|(_, name)| self.differing.contains(name));
+        if lacks_operator || self.pattern.is_some_and(|pattern| !pattern.occurs(script)) {
             return Ok(Judgement::Fails);
         }
-        // Most scripts fail the first of the two checks, so the order decides the cost.
+        // The target answers most scripts at once, and then the up to three runs of the other checks are saved.
+        if rigour == Rigour::Look
+            && self.slow.screen_target(script, None, self.slow.look() / TRIVIAL_SHARE, interrupt)?.answer.is_solved()
+        {
+            return Ok(Judgement::TargetAnswers);
+        }
         if self.needs_one && !self.has_same_rewrites(script)? {
             return Ok(Judgement::Fails);
         }

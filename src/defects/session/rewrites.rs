@@ -6,22 +6,21 @@ use std::fmt::Write;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::Session;
 use super::narrowing::IsSlow;
+use super::{SHORTEST_SHORT, Session};
 use crate::defects::examine::{Examine, Work};
-use crate::defects::masking::{applied, hidden, replaced};
+use crate::defects::masking::{declarations, hidden, replaced};
+use crate::defects::probes::of_rewrite;
 use crate::defects::signature::{Operators, operator_of};
 use crate::evaluate::runtime::ran_out;
 use crate::evaluate::written::text_for;
-use crate::operator::declarations::tidy;
 use crate::operator::normal::{Opening, opened};
 use crate::oracle::OracleError;
 use crate::oracle::prover::{Prover, Question};
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::parser::{ParseOptions, parse};
 use crate::smtlib::printer::{PrintOptions, print, print_term};
-use crate::smtlib::script::{Command, Script};
-use crate::smtlib::sort::Sort;
+use crate::smtlib::script::Script;
 use crate::smtlib::term::{Head, TermId};
 use crate::solver::answer::Answer;
 use crate::solver::installed::Solver;
@@ -75,7 +74,12 @@ impl Session {
     ) -> Result<bool, OracleError> {
         let only = missing.first().filter(|_| missing.len() == 1);
         let Some(script) = only.and_then(|operator| hidden(script, operator)) else { return Ok(false) };
-        let question = Question { script: &script, seed: None, limit: self.short_limit() / 2, check_model: false };
+        let question = Question {
+            script: &script,
+            seed: None,
+            limit: (self.short_limit() / 2).max(SHORTEST_SHORT),
+            check_model: false,
+        };
         let timed = self
             .references
             .screening(work.interrupt)
@@ -87,7 +91,7 @@ impl Session {
         Ok(ran_out(&timed, question.limit))
     }
 
-    /// For each difference and each term around it: the script which asserts that the rewrite changes that term.
+    /// The probes of each difference in a script.
     pub(super) fn probes_of(
         &self,
         script: &Script,
@@ -95,18 +99,8 @@ impl Session {
     ) -> Result<Vec<(&'static str, Script)>, OracleError> {
         let mut probes = Vec::new();
         for (operator, results) in self.differences(script, work)? {
-            let Some((mut both, by)) = with_results(script, &results, self.references.dialect()) else { continue };
-            for context in script.terms.subterms(script.assertions()).filter(|&term| script.terms.is_closed(term)) {
-                let (other, sort) =
-                    (both.terms.substitute(context, |_, term| by.get(&term).copied()), both.terms.sort(context));
-                if other == context || sort == Sort::REGLAN {
-                    continue;
-                }
-                let mut probe = declarations(&both);
-                let Some(root) = applied(&mut probe.terms, "distinct", &[context, other]) else { continue };
-                probe.commands.extend([Command::Assert(root), Command::CheckSat]);
-                tidy(&mut probe);
-                probes.push((operator, probe.compacted()));
+            if let Some((both, by)) = with_results(script, &results, self.references.dialect()) {
+                probes.extend(of_rewrite(&both, &by, operator).into_iter().map(|probe| (operator, probe)));
             }
         }
         Ok(probes)
@@ -170,12 +164,6 @@ fn words(term: &str) -> Vec<&str> {
         term.split(|c: char| c.is_whitespace() || "()".contains(c)).filter(|it| !it.is_empty()).collect();
     words.sort_unstable();
     words
-}
-
-fn declarations(script: &Script) -> Script {
-    let mut declarations = script.clone();
-    declarations.commands.retain(|it| matches!(it, Command::SetLogic(_) | Command::Declare(_) | Command::Define(_)));
-    declarations
 }
 
 /// The script with the results among its terms, and which replaces which; `None` if one has a symbol that is internal to the solver.

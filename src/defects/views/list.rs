@@ -118,8 +118,11 @@ fn row(store: &Store, cause: &Cause) -> (Defect, CauseReport, Vec<usize>) {
     let other_versions = versions.iter().flat_map(crate::matrix::Matrix::releases).map(|it| Release::total(&it)).sum();
     let title = judged.and_then(|judged| judged.report.lines().next()?.strip_prefix("# "));
     let learned = cause.witnesses.iter().filter_map(|&(id, _)| store.entries[id].pattern.as_ref());
-    let pattern =
-        learned.into_iter().find(|(_, pattern)| pattern.occurs(best.script())).map(|(learned, _)| learned.clone());
+    let pattern = learned.into_iter().find(|(_, pattern)| pattern.occurs(best.script())).map(|(learned, pattern)| {
+        let unreduced = ids.iter().map(|&id| &store.entries[id]).filter(|entry| entry.reduced.is_none());
+        let explains = unreduced.filter(|entry| pattern.occurs(entry.script())).count();
+        PatternReport { text: learned.text.clone(), slow: learned.slow, tried: learned.tried, explains }
+    });
     let defect = Defect {
         number: cause.number.unwrap_or(0) as usize,
         title: title.map_or_else(|| format!("{} may be slow", setting.conditions.target), str::to_owned),
@@ -131,7 +134,7 @@ fn row(store: &Store, cause: &Cause) -> (Defect, CauseReport, Vec<usize>) {
         ),
         instance: setting.text(best.reported()),
         members: ids.iter().map(|&id| member(store, &store.entries[id])).collect(),
-        pattern: pattern.map(|it| PatternReport { text: it.text, slow: it.slow, tried: it.tried, explains: 0 }),
+        pattern,
         like: None,
         confirmed: evidence.cloned().map(Known::Now),
         not_confirmed: judged.and_then(|judged| judged.refusal()).cloned().map(Known::Now),

@@ -15,7 +15,7 @@ pub(crate) struct Labelled {
     pub(crate) label: Label,
     /// The plants that alone keep each of its other witnesses slow.
     pub(crate) witnesses: Vec<Label>,
-    /// From the run's start until its reported witness was confirmed.
+    /// From the run's start until it was first confirmed.
     pub(crate) seconds: f64,
 }
 

@@ -1,8 +1,9 @@
 //! Runs an experiment with plants: one `fuzz` for each arm, and then the true cause of each script that it reports.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context, ensure};
 use rayon::prelude::*;
@@ -35,6 +36,9 @@ const COPY: &str = "z3";
 const RUN: &str = "run";
 const ENDED: &str = "printed.txt";
 const LABELS: &str = "labels.json";
+/// The seconds after which each folder of `defects/` was first seen.
+const TIMES: &str = "times.json";
+const POLL: Duration = Duration::from_millis(250);
 /// What the folder was begun with.
 const BEGUN: &str = "planted.json";
 /// A script is slow for a set of plants without an answer in this CPU time.
@@ -127,14 +131,18 @@ impl Experiment<'_> {
                 "--jobs",
                 "1",
             ])
-            .args(["--generator", &arm.plants[0].generator, "--seed", &seed.to_string(), "--no-hunt"])
+            .args(["--generator", &arm.plants[0].generator, "--seed", &seed.to_string()])
             .args(["--budget", &format_duration(*budget), "--out"])
             .arg(folder.join(RUN));
-        let run = process::run(command, &Limits::wall(f64::INFINITY), self.interrupt)?;
+        let (run, times) = watched(&folder.join(RUN).join(names::DEFECTS), || {
+            process::run(command, &Limits::wall(f64::INFINITY), self.interrupt)
+        });
+        let run = run?;
         if self.interrupt.is_set() {
             return Err(OracleError::Interrupted.into());
         }
         ensure!(run.succeeded(), "{}: {}", arm.name, run.stderr_text().lines().last().unwrap_or_default());
+        write_atomically(&folder.join(TIMES), &serde_json::to_vec_pretty(&times)?)?;
         Ok(write_atomically(&folder.join(ENDED), (run.stderr_text() + &run.stdout_text()).as_bytes())?)
     }
 
@@ -145,7 +153,7 @@ impl Experiment<'_> {
             binary.write(&solver.executable, plants)?;
             Ok(ran_out(&time(script, &solver, SLOW, self.interrupt)?, SLOW))
         };
-        let written = |file: &Path| file.metadata()?.modified();
+        let times: Times = read_json(&run.with_file_name(TIMES))?.unwrap_or_default();
         let mut labels = Vec::new();
         for defect in instances_in(&run, false)? {
             let script = read_script(&defect.best())?.0;
@@ -159,14 +167,33 @@ impl Experiment<'_> {
             {
                 witnesses.push(alone(&read_script(file)?.0, &arm.plants, &is_slow)?);
             }
-            let since =
-                written(&defect.path.with_file_name("defect.json"))?.duration_since(written(&run.join(names::CONFIG))?);
-            labels.push(Labelled { label, witnesses, seconds: since.unwrap_or_default().as_secs_f64() });
+            let seen = times.iter().find(|(name, _)| defect.path.parent().is_some_and(|folder| folder.ends_with(name)));
+            let seconds = seen.map_or(self.scale.budget.as_secs_f64(), |(_, &seconds)| seconds);
+            labels.push(Labelled { label, witnesses, seconds });
         }
         // It is not there if nothing was labelled.
         drop(fs::remove_file(&solver.executable));
         Ok(labels)
     }
+}
+
+type Times = BTreeMap<String, f64>;
+
+/// Does the work, and notes when each entry of the folder appears. Dates of files would not do: a run writes its reports again.
+fn watched<T: Send>(folder: &Path, work: impl FnOnce() -> T + Send) -> (T, Times) {
+    std::thread::scope(|scope| {
+        let (worker, begun, mut times) = (scope.spawn(work), Instant::now(), Times::new());
+        loop {
+            let has_ended = worker.is_finished();
+            for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+                times.entry(entry.file_name().to_string_lossy().into_owned()).or_insert(begun.elapsed().as_secs_f64());
+            }
+            if has_ended {
+                return (worker.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)), times);
+            }
+            std::thread::sleep(POLL);
+        }
+    })
 }
 
 type IsSlow<'a> = &'a dyn Fn(&Script, &[Plant]) -> anyhow::Result<bool>;

@@ -46,12 +46,10 @@ pub(super) fn session(args: &TriageRequest, known: Vec<Pattern>, interrupt: &Int
     session.also = provers(&args.also, &profiles, interrupt)?;
     if !args.no_explain {
         let observed = Observed { cpu: args.limit, soft: 0 };
-        match Explainer::open(session.target.solver(), None, observed, &profiles, &cache, interrupt) {
+        let scaled = Limits { each: session.short_limit(), all: args.limit };
+        match Explainer::open(session.target.solver(), None, (observed, scaled), &profiles, &cache, interrupt) {
             Err(_) if interrupt.is_set() => {}
-            explainer => {
-                let scaled = Limits { each: session.short_limit(), all: args.limit };
-                session.explainer.insert(explainer?).scaled = scaled;
-            }
+            explainer => session.explainer = Some(explainer?),
         }
     }
     Ok(session)

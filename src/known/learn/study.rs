@@ -6,7 +6,7 @@ use rustc_hash::FxHashMap;
 use super::is_value;
 use crate::known::pattern::{Pattern, Place};
 use crate::known::sample::Sampler;
-use crate::operator::declarations::{declare, taken_names, untaken_name};
+use crate::operator::declarations::{fresh_variable, taken_names};
 use crate::oracle::OracleError;
 use crate::random::FuzzRng;
 use crate::smtlib::script::{Command, Script};
@@ -195,12 +195,7 @@ impl Study<'_> {
         match filling {
             // No solver declares variables of this sort.
             Filling::Variable if sort == Sort::REGLAN => self.sampler.literal(&mut script.terms, sort, self.rng),
-            Filling::Variable => {
-                let taken = taken_names(script);
-                let name = untaken_name(|name| taken.contains(&name));
-                declare(script, name, sort);
-                Some(script.terms.constant(name, sort))
-            }
+            Filling::Variable => Some(fresh_variable(script, &mut taken_names(script), sort)),
             Filling::Literal => self.sampler.literal(&mut script.terms, sort, self.rng),
         }
     }
