@@ -3,6 +3,7 @@
 //! The [`Store`] holds facts about candidates and is only appended to. Causes follow from those facts ([`grouping`]).
 //! [`advance`] does the most useful pending step, and [`views`] writes the folders and lists that users read.
 
+mod across;
 mod event;
 mod examine;
 mod grouping;
@@ -17,6 +18,7 @@ mod steps;
 mod store;
 pub(crate) mod views;
 
+pub(crate) use across::{OfRun, across_runs};
 pub(crate) use event::{Dismissal, Fact, Form, Found, Reduced, Setting, Stored};
 pub(crate) use examine::{Error, Examine, Runs, Work};
 pub(crate) use masking::without_cause;
@@ -26,6 +28,12 @@ pub(crate) use session::{Session, Solvers};
 pub(crate) use signature::{Operators, Signature};
 pub(crate) use steps::{Stage, Step, Told, advance, is_pending};
 pub(crate) use store::{Entry, Store};
+
+/// The list of the store in a folder, or why it cannot be read. For the fuzz target of stored files.
+#[doc(hidden)]
+pub fn list_of_store(folder: &std::path::Path) -> Result<Option<String>, crate::record::RecordError> {
+    Ok(Store::read(folder)?.map(|store| views::List::of(&store, None).markdown()))
+}
 
 #[cfg(test)]
 mod tests;

@@ -39,3 +39,6 @@ pub mod exit; // exit codes
 pub mod job; // what the verbs do: from what is asked for to what came of it
 pub mod cmd; // the verbs of the command line
 pub mod args; // the command line
+
+#[doc(hidden)]
+pub use defects::list_of_store;

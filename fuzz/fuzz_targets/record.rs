@@ -1,4 +1,4 @@
-//! A damaged observation log, checkpoint, line table or archive is an error, never a panic or a huge allocation; what
+//! A damaged observation log, checkpoint, line table, defect store or archive is an error, never a panic or a huge allocation; what
 //! can be read of them is written and read as the same. The frames here have right checksums: the fuzzer would not
 //! find one. An input is a JSON head and a body, which is tried as it is and compressed.
 #![no_main]
@@ -80,6 +80,8 @@ fuzz_target!(|bytes: &[u8]| {
         assert_eq!(serde_json::from_slice::<Summary>(&json).expect("own JSON"), summary);
     }
     lines(root, head);
+    file("defects.jsonl", head);
+    drop(mulstringfuzz::list_of_store(root));
     file("format", head);
     drop(Standing::read(root));
 });

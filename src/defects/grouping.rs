@@ -65,6 +65,8 @@ impl Cause {
             let ours = &entry.reduced.as_ref()?.stacks;
             witnesses().take(8).filter_map(|it| likeness(ours, &it.reduced.as_ref()?.stacks)).reduce(f64::max)
         };
+        // Two parts of one script are each slow without the other, so a guess needs a witness from another script.
+        let may_guess = || witnesses().any(|witness| witness.found.text != entry.found.text);
         if witnesses().any(|witness| witness.shape == entry.shape) {
             return Some(Link::Shape);
         }
@@ -79,15 +81,17 @@ impl Cause {
             let meets = |it: &String| {
                 if self.known.is_some() { signature.operators.contains(it) } else { signature.leads_to(it) }
             };
-            (rewrites == 1 && key.operators.iter().any(meets)).then(|| Link::Operators(stacks()))
+            (rewrites <= 1 && may_guess() && key.operators.iter().any(meets)).then(|| Link::Operators(stacks()))
         } else if key.operators.is_disjoint(&signature.operators) {
-            // Two versions differ in few places, so the same loop is more likely one change than two.
+            // Where two versions differ in few places, the same loop is more likely one change than two.
             let is_like = |it: &Signature| !it.operators.is_empty() && it.operators.is_subset(&signature.operators);
             let like_one = || {
                 (entry.reduced.is_none() && witnesses().filter_map(Entry::signature).any(is_like))
                     .then_some(Link::Witness)
             };
-            let by_stacks = || stacks().filter(|alike| signature.regression && *alike >= VERY_ALIKE).map(Link::Stacks);
+            let differ_little = signature.regression && rewrites < 2;
+            let by_stacks =
+                || stacks().filter(|alike| differ_little && may_guess() && *alike >= VERY_ALIKE).map(Link::Stacks);
             by_pattern().or_else(by_stacks).or_else(like_one)
         } else if key.operators.is_subset(&signature.operators) {
             let (alike, may_be_function) = (stacks(), signature.has_function() && !key.has_function());
@@ -186,7 +190,8 @@ impl Grouping {
 
     /// The cause with the strongest link; among equals a known one, then one of a function, else the first.
     fn nearest(&self, entry: &Entry, entries: &[Entry]) -> Option<(usize, Link)> {
-        let rewrites = self.causes.iter().flat_map(|it| &it.key).filter(|it| !it.missing_rewrites.is_empty()).count();
+        let standing = self.causes.iter().filter(|cause| !entries[cause.best].is_refuted());
+        let rewrites = standing.flat_map(|it| &it.key).filter(|it| !it.missing_rewrites.is_empty()).count();
         let links = self
             .causes
             .iter()

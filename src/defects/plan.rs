@@ -49,7 +49,7 @@ impl Plan {
             (Step::Generalise, learns),
             (Step::Narrow, reduces),
             (Step::Reduce, reduces),
-            (Step::ReduceVague, has_spare),
+            (Step::ReduceVague, has_spare || (is_first && reduces && seconds > longest_reduction(store) / 3.0)),
             (Step::Check, learns && has_spare),
             (Step::CheckAny, learns && share < SPARE),
         ];

@@ -309,7 +309,11 @@ impl Examine for Session {
             Step::Locate => {
                 let solvers = (self.target.solver(), self.references.first().unwrap_or(self.target.solver()));
                 let sampling = (&self.sampler, self.short_limit().max(SAMPLED));
-                Fact::Located(Box::new(Location::of(entry.reported(), solvers, sampling, &work.meter, work.interrupt)?))
+                let mut location = Location::of(entry.reported(), solvers, sampling, &work.meter, work.interrupt)?;
+                if let Some(signature) = entry.signature() {
+                    location.rewrites = self.examples(entry.reported(), &signature.missing_rewrites, work)?;
+                }
+                Fact::Located(Box::new(location))
             }
             _ => Fact::Explained(Box::new(self.explain(entry, work)?)),
         }))

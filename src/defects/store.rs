@@ -268,7 +268,13 @@ impl Store {
         self.grouping.causes.iter().filter(|cause| cause.known.is_none())
     }
 
-    /// The confirmed ones among them. Every count of defects is the number of these.
+    /// The causes that it covers, in words.
+    pub(crate) fn known(&self) -> Vec<String> {
+        let known = self.grouping.causes.iter().filter(|cause| cause.known.is_some());
+        known.flat_map(|cause| &cause.key).map(ToString::to_string).collect()
+    }
+
+    /// The confirmed [`causes`](Self::causes). Every count of defects is the number of these.
     pub(crate) fn defects(&self) -> impl Iterator<Item = &Cause> {
         self.causes().filter(|cause| self.entries[cause.best].is_confirmed())
     }

@@ -104,6 +104,31 @@ fn a_missing_rewrite_decides_before_the_operators() {
 }
 
 #[test]
+fn the_two_parts_of_a_single_script_are_not_joined_by_a_guess() {
+    let mut store = empty(Path::new(""));
+    witness(&mut store, NUMBER, |it| {
+        it.form.signature.as_mut().expect("one").missing_rewrites.extend(["str.from_int".into()])
+    });
+    let part = store.add(Found { part_of: Some(0), ..store.entries[0].found.clone() });
+    store.note(part, Fact::Reduced(Box::new(Reduced::imported(script(BOTH)))));
+    store.group();
+    assert_eq!(groups(&store), [[0], [1]]);
+}
+
+#[test]
+fn probes_compare_a_rewritten_term_alone_in_its_script_and_as_an_argument() {
+    let mut script = script("(str.prefixof a (str.from_int 7))");
+    let (term, _) = signature::applications(&script).find(|(_, name)| *name == "str.from_int").expect("there");
+    let results = [(term, script.terms.string(&[u32::from('7')]))].into_iter().collect();
+    let setting = empty(Path::new("")).setting().clone();
+    let all: String = probes::of_rewrite(&script, &results, "str.from_int").iter().map(|it| setting.text(it)).collect();
+    for context in ["_", "(str.prefixof a _)", "(str.< var0 _)"] {
+        let [one, other] = ["(str.from_int 7)", "\"7\""].map(|term| context.replace('_', term));
+        assert!(all.contains(&format!("(distinct {one} {other})")), "{all}");
+    }
+}
+
+#[test]
 fn witnesses_with_one_shared_operator_are_joined_only_by_their_stacks() {
     for (function, causes) in [("split", 1), ("pivot", 2)] {
         let mut store = empty(Path::new(""));

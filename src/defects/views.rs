@@ -18,3 +18,5 @@ pub(crate) const REPORT: &str = "report.md";
 pub(crate) const REPORT_JSON: &str = "report.json";
 pub(crate) const ISSUE: &str = "issue.md";
 pub(crate) const WITNESSES: &str = "witnesses";
+/// The start of the `reason` of a candidate that is a witness of a defect.
+pub(crate) const HAS_CAUSE: &str = "it has the cause of defect";

@@ -20,6 +20,8 @@ use crate::solver::process::Interrupt;
 pub(crate) const FLAME_GRAPH: &str = "flamegraph.svg";
 /// The innermost functions of the hot path that a report lists.
 const MOST_LISTED: usize = 10;
+/// With fewer samples the solver has hardly started, and loops nowhere.
+const LEAST_SAMPLES: u64 = 40;
 
 /// Where the target is stuck on one script.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -30,6 +32,9 @@ pub(crate) struct Location {
     /// The reference and its stacks, if it is another version of the target.
     reference: Option<(String, Stacks)>,
     counters: Vec<Counter>,
+    /// Terms that show a missing rewrite, each with what the target and the reference simplify it to.
+    #[serde(default)]
+    pub(crate) rewrites: Vec<[String; 3]>,
 }
 
 /// Whether two solvers are versions or builds of one program.
@@ -54,11 +59,12 @@ impl Location {
             stacks: sample(target)?,
             reference: beside.map(|stacks| (reference.label(), stacks)),
             counters: counters::growing((target, &text(target)), meter, interrupt)?,
+            rewrites: Vec::new(),
         })
     }
 
     pub(crate) fn function(&self) -> Option<&str> {
-        self.stacks.as_ref().ok()?.looping_function()
+        self.stacks.as_ref().ok().filter(|stacks| stacks.samples() >= LEAST_SAMPLES)?.looping_function()
     }
 
     pub(crate) fn flame_graph(&self) -> Option<String> {
@@ -92,16 +98,21 @@ impl Location {
     }
 
     fn write_stacks(&self, out: &mut String, has_graph: bool) -> fmt::Result {
-        let samples = match &self.stacks {
-            Ok(stacks) => stacks.samples(),
+        let (stacks, samples) = match &self.stacks {
+            Ok(stacks) => (stacks, stacks.samples()),
             Err(why) => return writeln!(out, "{} gives no stacks: {why}.", plain(&self.target)),
         };
         if let Some(function) = self.function() {
-            writeln!(out, "It loops in {}.\n", code(function))?;
+            writeln!(
+                out,
+                "It loops in {} ({:.0} % of the samples). The fix may be elsewhere.\n",
+                code(function),
+                100.0 * stacks.share(function)
+            )?;
         }
         writeln!(
             out,
-            "The hot path of {samples} stacks, sampled every millisecond. Each function is called from the one below it.\n"
+            "The hot path of {samples} stacks, sampled every millisecond. Each function runs inside the one below it.\n"
         )?;
         match &self.reference {
             Some((name, _)) => {
@@ -144,14 +155,15 @@ mod tests {
             stacks: Ok(stacks(&[("main;split", 30), ("main", 10)])),
             reference: Some(("old".into(), stacks(&[("main", 4)]))),
             counters: vec![Counter { name: "splits".into(), values: [3, 40] }],
+            rewrites: Vec::new(),
         };
         assert_eq!(location.function(), Some("split"));
         insta::assert_snapshot!(location.markdown(true), @r"
         ## Where the solver is stuck
 
-        It loops in `split`.
+        It loops in `split` (75 % of the samples). The fix may be elsewhere.
 
-        The hot path of 40 stacks, sampled every millisecond. Each function is called from the one below it.
+        The hot path of 40 stacks, sampled every millisecond. Each function runs inside the one below it.
 
         | function | share | ms | ms, old |
         | --- | ---: | ---: | ---: |

@@ -26,6 +26,8 @@ pub(crate) use location::{FLAME_GRAPH, Location, are_versions};
 pub(crate) use names::readable;
 pub use rank::{HotFunction, HotLine, Ranking};
 pub(crate) use sampler::Sampler;
+#[doc(hidden)]
+pub use sampler::sampled_frames;
 pub use scaling::{Dimension, Scaled, scaled};
 
 use serde::{Deserialize, Serialize};

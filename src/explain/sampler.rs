@@ -57,16 +57,10 @@ impl Sampler {
 
     fn named(&self, samples: &str) -> Result<Stacks, String> {
         let mut files = self.files.lock().unwrap_or_else(PoisonError::into_inner);
-        let (mut paths, mut stacks) = (HashMap::new(), Stacks::default());
-        let (mut frames, mut named) = (0, 0);
-        for line in samples.lines() {
-            paths.extend(line.strip_prefix("F ").and_then(|rest| rest.split_once(' ')));
-            let Some(stack) = line.strip_prefix("S ") else { continue };
+        let (mut stacks, mut frames, mut named) = (Stacks::default(), 0, 0);
+        for stack in sampled_frames(samples) {
             let mut names = Vec::new();
-            for (number, address) in stack.rsplit(' ').filter_map(|frame| frame.split_once(':')) {
-                let (Some(&path), Ok(address)) = (paths.get(number), u64::from_str_radix(address, 16)) else {
-                    continue;
-                };
+            for (path, address) in stack {
                 let file = Path::new(path).file_name().unwrap_or_default().to_string_lossy();
                 // The time in these belongs to their callers.
                 if ["libc.so", "libc-", "libstdc++", "ld-linux"].iter().any(|system| file.starts_with(system)) {
@@ -79,7 +73,7 @@ impl Sampler {
             stacks.add(&names);
         }
         match () {
-            () if paths.is_empty() => {
+            () if !samples.lines().any(|line| line.starts_with("F ")) => {
                 Err("it is linked statically, so the sampler cannot be loaded into it".to_owned())
             }
             () if frames == 0 => Err("its main thread did too little work for a sample".to_owned()),
@@ -89,6 +83,17 @@ impl Sampler {
             () => Ok(stacks),
         }
     }
+}
+
+/// The stacks in the sampler's output: the file and address of each frame, the outermost first.
+#[doc(hidden)]
+pub fn sampled_frames(samples: &str) -> impl Iterator<Item = Vec<(&str, u64)>> {
+    let mut paths = HashMap::new();
+    samples.lines().filter_map(move |line| {
+        paths.extend(line.strip_prefix("F ").and_then(|rest| rest.split_once(' ')));
+        let frames = line.strip_prefix("S ")?.rsplit(' ').filter_map(|frame| frame.split_once(':'));
+        Some(frames.filter_map(|(file, at)| Some((*paths.get(file)?, u64::from_str_radix(at, 16).ok()?))).collect())
+    })
 }
 
 /// The file that receives the samples, and the options that load the sampler.

@@ -9,7 +9,8 @@ const HOT: f64 = 0.1;
 /// The looping function has this share, unless no function below the search loop has.
 const LOOPING: f64 = 0.25;
 /// Parts of the names of a solver's general search loop, which is on the stack whatever is slow.
-const SEARCH_LOOP: [&str; 4] = ["smt::context::", "TheoryEngine::", "TheoryProxy::", "Minisat::"];
+const SEARCH_LOOP: [&str; 7] =
+    ["smt::context::", "TheoryEngine::", "::Theory::", "::theory::eq::", "::prop::", "Minisat::", "CaDiCaL::"];
 /// Functions below this share are left out of a comparison: a few hundred samples do not measure them.
 const LEAST_SHARE: f64 = 0.03;
 
@@ -33,8 +34,13 @@ impl Stacks {
                 self.functions.push(name.clone());
                 self.functions.len() - 1
             });
-            stack.truncate(stack.iter().position(|&outer| outer == function).unwrap_or(stack.len()));
-            stack.push(function);
+            let is_theory = |&it: &usize| theory_of(&self.functions[it]).is_some();
+            match stack.iter().position(|&outer| outer == function) {
+                None => stack.push(function),
+                // A theory that starts a solver of its own must stay on the stack.
+                Some(outer) if !is_theory(&function) && stack[outer..].iter().any(is_theory) => {}
+                Some(outer) => stack.truncate(outer + 1),
+            }
         }
         match self.counts.iter_mut().find(|(known, _)| *known == stack) {
             Some((_, count)) => *count += 1,
@@ -86,12 +92,20 @@ impl Stacks {
 
     /// The function to look at first: the innermost on the hot path that has a large share and is not the general search loop.
     pub(crate) fn looping_function(&self) -> Option<&str> {
-        let (path, is_general) = (self.hot_path(), |name: &str| SEARCH_LOOP.iter().any(|part| name.contains(part)));
+        let path = self.hot_path();
         let below = &path[path.iter().position(|(name, _)| is_general(name)).unwrap_or(0)..];
         // A theory solver may start a solver of its own, but the loop is in the theory.
         let theory = below.iter().find_map(|(name, _)| theory_of(name)).unwrap_or_default();
         let specific = || below.iter().filter(|(name, _)| !is_general(name) && name.starts_with(theory));
-        specific().rfind(|(_, share)| *share >= LOOPING).or(specific().next()).or(path.last()).map(|(name, _)| *name)
+        let on_path = specific().rfind(|(_, share)| *share >= LOOPING).or(specific().next()).map(|(name, _)| *name);
+        on_path.or_else(|| self.hottest_of_a_theory()).or(path.last().map(|(name, _)| *name))
+    }
+
+    /// The search loop calls a theory in many places, so the theory may be hot and yet not on the hot path.
+    fn hottest_of_a_theory(&self) -> Option<&str> {
+        let of_theories = self.functions.iter().filter(|name| theory_of(name).is_some() && !is_generic(name));
+        let hot = of_theories.map(|name| (name.as_str(), self.share(name))).filter(|(_, share)| *share >= HOT);
+        hot.max_by(|one, other| one.1.total_cmp(&other.1)).map(|(name, _)| name)
     }
 
     /// The flame graph as SVG; `None` without samples.
@@ -108,11 +122,15 @@ impl Stacks {
     }
 }
 
+fn is_general(function: &str) -> bool {
+    SEARCH_LOOP.iter().any(|part| function.contains(part))
+}
+
 /// The class or namespace of the theory solver that a function belongs to: `smt::theory_str`, `cvc5::internal::theory::strings`.
 fn theory_of(function: &str) -> Option<&str> {
     let (_, rest) = function.split_once("::theory_").or_else(|| function.split_once("::theory::"))?;
     let name = rest.split_once("::").map(|(name, _)| name).filter(|name| name.starts_with(char::is_lowercase))?;
-    Some(&function[..function.len() - rest.len() + name.len()])
+    (!is_general(function)).then(|| &function[..function.len() - rest.len() + name.len()])
 }
 
 /// Containers, allocation and the bookkeeping of terms, which are hot whatever is slow.
@@ -156,8 +174,10 @@ pub(super) mod tests {
 
     #[test]
     fn the_looping_function_is_the_innermost_of_the_first_theory() {
-        let stack = "main;smt::context::check;smt::theory_str::check;smt::theory_str::model;smt::theory_bv::init";
+        let stack = "main;smt::context::check;smt::theory_str::check;smt::theory_str::model;smt::context::check;smt::theory_bv::init";
         assert_eq!(stacks(&[(stack, 9)]).looping_function(), Some("smt::theory_str::model"));
+        let spread = stacks(&[("c::TheoryEngine::check;c::theory::eq::merge", 7), ("c::theory::strings::check", 3)]);
+        assert_eq!(spread.looping_function(), Some("c::theory::strings::check"));
     }
 
     #[test]

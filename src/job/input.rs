@@ -1,11 +1,9 @@
 //! The texts that a user names: theories, scripts, standard input.
 
-use std::collections::btree_map::{BTreeMap, Entry};
 use std::fs::File;
 use std::io::{self, Read};
-use std::os::unix::fs::FileTypeExt;
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::OnceLock;
 
 use anyhow::Context as _;
 
@@ -47,16 +45,9 @@ pub(crate) fn open(file: &Path) -> io::Result<Box<dyn Read + Send>> {
     Ok(Box::new(File::open(file)?))
 }
 
-/// The bytes of a file, or of standard input. Those of a pipe, such as the shell's `<(…)`, are kept for the next reader.
+/// The bytes of a file, or of standard input.
 pub(crate) fn bytes(file: &Path) -> io::Result<Vec<u8>> {
-    static PIPES: Mutex<BTreeMap<PathBuf, Vec<u8>>> = Mutex::new(BTreeMap::new());
-    if !file.metadata().is_ok_and(|metadata| metadata.file_type().is_fifo()) {
-        return all_of(open(file)?);
-    }
-    Ok(match PIPES.lock().unwrap_or_else(PoisonError::into_inner).entry(file.to_owned()) {
-        Entry::Occupied(kept) => kept.get().clone(),
-        Entry::Vacant(place) => place.insert(all_of(open(file)?)?).clone(),
-    })
+    all_of(open(file)?)
 }
 
 fn all_of(mut reader: impl Read) -> io::Result<Vec<u8>> {

@@ -1,6 +1,6 @@
 //! The causes that a user means by `--known PATH`: all that a run or triage has met, or those of scripts.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use super::input::parsed;
 use super::instances::sorted;
@@ -21,7 +21,12 @@ pub(super) fn add_known(store: &mut Store, path: &Path) -> anyhow::Result<()> {
     let has = |name: &str| path.join(name).exists();
     if RunDirectory::is_begun(path) {
         import::as_known(store, &import::of_run(path, &Setting::of_run(&recorded(path)?.0))?, path);
-        Store::read(&path.join(names::TRIAGE))?.inspect(|other| import::as_known(store, other, path));
+        let is_triage = |it: &&PathBuf| {
+            it.is_dir() && it.file_name().is_some_and(|it| it.to_string_lossy().starts_with(names::TRIAGE))
+        };
+        for triage in sorted(path)?.iter().filter(is_triage) {
+            Store::read(triage)?.inspect(|other| import::as_known(store, other, path));
+        }
     } else if has(names::STORE) {
         Store::read(path)?.inspect(|other| import::as_known(store, other, path));
     } else if path.is_dir() {

@@ -1,6 +1,7 @@
 //! The patterns that a user means by a path: those of a file, or those that a triage or a run has learned.
 
 use std::collections::BTreeSet;
+use std::os::unix::fs::FileTypeExt;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, ensure};
@@ -109,6 +110,9 @@ fn patterns_in(file: &Path) -> anyhow::Result<Vec<Pattern>> {
 
 /// The lines of a `known.jsonl` that lies apart from its run; `None` for any other file.
 pub(super) fn lessons_in(file: &Path) -> anyhow::Result<Option<Vec<Lesson>>> {
+    if is_pipe(file) {
+        return Ok(None);
+    }
     let text = read(file)?;
     let text = text.trim_start_matches('\u{feff}');
     let is_json = text.starts_with('{') || file.extension().is_some_and(|extension| extension == "jsonl");
@@ -116,14 +120,31 @@ pub(super) fn lessons_in(file: &Path) -> anyhow::Result<Option<Vec<Lesson>>> {
     lessons.transpose().with_context(|| format!("{} is no known.jsonl of a run", file.display()))
 }
 
+/// A pipe, such as the shell's `<(…)`, can be read only once, so it is taken to hold patterns.
+fn is_pipe(file: &Path) -> bool {
+    file.metadata().is_ok_and(|metadata| metadata.file_type().is_fifo())
+}
+
 /// The script in a file, if it asserts something. A file of patterns has only definitions.
 pub(super) fn script_in(file: &Path) -> Option<Script> {
+    if is_pipe(file) {
+        return None;
+    }
     Some(read_script(file).ok()?.0).filter(|script| script.assertions().next().is_some())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn patterns_may_come_from_a_pipe() {
+        let (reader, mut writer) = std::io::pipe().expect("a pipe");
+        std::io::Write::write_all(&mut writer, b"(define-fun a ((s String)) String (str.at s 1))").expect("room");
+        drop(writer);
+        let path = format!("/dev/fd/{}", std::os::fd::AsRawFd::as_raw_fd(&reader));
+        assert_eq!(patterns_at(&[path.into()]).expect("patterns").len(), 1);
+    }
 
     #[test]
     fn a_folder_means_the_patterns_in_it_and_a_file_its_own() {

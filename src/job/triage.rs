@@ -18,7 +18,7 @@ use crate::exit::NotWritten;
 use crate::job::fuzz::aftermath::recount;
 use crate::job::recorded::recorded;
 use crate::number::counted;
-use crate::record::{RunDirectory, names, open_defects, read_summary, rendered, version};
+use crate::record::{RunDirectory, names, open_defects, read_summary, version};
 use crate::report;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
@@ -168,8 +168,7 @@ fn store_of_run(run: &RunDirectory, out: &Path, session: &Session, halt: &Interr
     if let Some(earlier) = Store::read(out)? {
         import::adopt(&mut store, &earlier, &[]);
         store.save()?;
-        let kept = rendered::set_aside(out)?;
-        say!("{} had a triage with other options, which is now in {}", out.display(), kept.display());
+        gather::set_aside(out)?;
     }
     Ok(Some(store))
 }

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::error::RecordError;
 use super::file::write_atomically;
-use super::{names, version};
+use super::version;
 
 /// Writes the files that differ, by their names below `folder`. Removes those `optional` names, and files in them, that are
 /// not among the files.
@@ -42,19 +42,15 @@ pub(crate) fn keep_only(folder: &Path, is_kept: impl Fn(&str) -> bool) -> Result
     Ok(())
 }
 
-/// Moves what a claimed folder holds to the first free `FOLDER-N`, and returns that. The store goes last, so that a move which
-/// is killed is made again.
-pub(crate) fn set_aside(folder: &Path) -> Result<PathBuf, RecordError> {
+/// Moves these entries of a folder to the first free `FOLDER-N`, and returns that.
+pub(crate) fn set_aside(folder: &Path, names: &[&str]) -> Result<PathBuf, RecordError> {
     let name = folder.file_name().unwrap_or_default().to_string_lossy();
     let mut numbered = (1..u32::MAX).map(|number| folder.with_file_name(format!("{name}-{number}")));
     let aside = numbered.find(|path| !path.exists()).unwrap_or_default();
     fs::create_dir(&aside).map_err(RecordError::write(&aside))?;
     version::stamp(&aside)?;
-    let entries = fs::read_dir(folder).map_err(RecordError::read(folder))?.flatten().map(|entry| entry.file_name());
-    let mut moved: Vec<_> = entries.filter(|name| name != names::LOCK && !version::is_own(name)).collect();
-    moved.sort_by_key(|name| name == names::STORE);
-    for name in moved {
-        fs::rename(folder.join(&name), aside.join(name)).map_err(RecordError::write(&aside))?;
+    for name in names.iter().filter(|name| folder.join(name).exists()) {
+        fs::rename(folder.join(name), aside.join(name)).map_err(RecordError::write(&aside))?;
     }
     Ok(aside)
 }

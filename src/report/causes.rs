@@ -1,13 +1,13 @@
 //! The defects of all runs of a study, each cause once.
 
 use super::study::{Distinct, Run, Study};
-use crate::defects::Signature;
+use crate::defects::{OfRun, Signature, across_runs};
 use crate::record::format::DefectState;
 use crate::smtlib::parser::{ParseOptions, parse};
 use crate::triage::cause::CauseReport;
 
 /// A defect of one run.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Reported<'a> {
     pub(super) run: &'a Run,
     pub(super) number: usize,
@@ -19,20 +19,14 @@ pub(super) struct Reported<'a> {
     key: Option<Signature>,
 }
 
-/// Each cause, with the defects of all runs that found it. Defects of one run are never joined: the run has more evidence.
+/// Each cause, with the defects of all runs that found it.
 pub(super) fn of(study: &Study) -> Vec<Vec<Reported<'_>>> {
-    let mut causes: Vec<Vec<Reported<'_>>> = Vec::new();
-    for defect in study.runs().flat_map(of_run) {
-        let is_same = |cause: &&mut Vec<Reported<'_>>| {
-            cause.iter().all(|it| !std::ptr::eq(it.run, defect.run) && it.run.config.target == defect.run.config.target)
-                && cause[0].key.as_ref().zip(defect.key.as_ref()).is_some_and(|(one, other)| one.is_cause_of(other))
-        };
-        match causes.iter_mut().find(is_same) {
-            Some(cause) => cause.push(defect),
-            None => causes.push(vec![defect]),
-        }
-    }
-    causes
+    let defects: Vec<Reported<'_>> = study.runs().flat_map(of_run).collect();
+    let compared: Vec<_> = defects
+        .iter()
+        .map(|it| OfRun { run: &it.run.root, target: &it.run.config.target, key: it.key.clone() })
+        .collect();
+    across_runs(&compared).iter().map(|cause| cause.iter().map(|&it| defects[it].clone()).collect()).collect()
 }
 
 /// The possible causes that triages list, but have not confirmed.
@@ -54,13 +48,9 @@ fn of_run(run: &Run) -> Vec<Reported<'_>> {
     let listed: Vec<&Distinct> = run.triaged.iter().flat_map(|it| &it.defects).filter(|it| it.is_confirmed()).collect();
     let reported = |number: usize, script| {
         let cause = run.causes.get(&number);
-        let told = |it: &CauseReport| Signature {
-            operators: it.operators.clone(),
-            known_limit: it.known_limit,
-            ..Signature::default()
-        };
-        let key =
-            cause.map(told).or_else(|| Some(Signature::of(&parse(script, "", &ParseOptions::default()).ok()?).key()));
+        let key = cause
+            .map(Signature::from)
+            .or_else(|| Some(Signature::of(&parse(script, "", &ParseOptions::default()).ok()?).key()));
         Reported { run, number, script, triaged: listed.iter().find(|it| it.number == number).copied(), cause, key }
     };
     if run.counts_by_triage {

@@ -8,7 +8,10 @@ use serde::Serialize;
 
 use super::{Fuzzing, Hunting, Kind, Newest, Phase, Standing, find};
 use crate::config::format_duration;
+use crate::defects::views::causes_in;
+use crate::defects::{OfRun, across_runs};
 use crate::number::{counted, tallied};
+use crate::record::names::DEFECTS;
 use crate::shell::quote;
 
 /// Columns that a line may have: a terminal's 80.
@@ -44,13 +47,24 @@ pub fn page_of(folders: &[PathBuf], json: bool) -> anyhow::Result<String> {
     Ok(serde_json::to_string_pretty(&Report { runs: &standings, running, confirmed, findings })? + "\n")
 }
 
-/// Confirmed performance defects, and findings of hunts, over all.
+/// Confirmed performance defects with each cause once, and findings of hunts, over all.
 fn found_in(standings: &[Standing]) -> (u64, u64) {
     let counts = standings.iter().map(|standing| match &standing.kind {
         Kind::Fuzz(run) => (run.confirmed, run.wrong_answers.unwrap_or(0)),
         Kind::Hunt(hunt) => (0, hunt.findings),
     });
-    counts.fold((0, 0), |all, one| (all.0 + one.0, all.1 + one.1))
+    let (confirmed, findings) = counts.fold((0, 0), |all, one| (all.0 + one.0, all.1 + one.1));
+    let mut defects = Vec::new();
+    for Standing { folder: run, kind, .. } in standings {
+        if let Kind::Fuzz(Fuzzing { target, .. }) = kind {
+            defects.extend(causes_in(&run.join(DEFECTS)).values().map(|it| OfRun {
+                run,
+                target,
+                key: Some(it.into()),
+            }));
+        }
+    }
+    (confirmed.saturating_sub((defects.len() - across_runs(&defects).len()) as u64), findings)
 }
 
 fn page(standings: &[Standing]) -> String {

@@ -6,6 +6,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::explain::Location;
+use crate::markdown::fenced;
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
@@ -29,13 +30,19 @@ pub(crate) struct CauseReport {
 impl CauseReport {
     /// The sections on the cause and on where the solver is stuck.
     pub(super) fn markdown(&self) -> String {
+        let stuck = self.location.as_ref().map(|location| format!("\n{}", location.markdown(true)));
+        format!("\n## Cause\n\n{}{}", self.explanation(), stuck.unwrap_or_default())
+    }
+
+    /// The cause in a paragraph, and the terms that show it.
+    pub(crate) fn explanation(&self) -> String {
         let Self { summary, .. } = self;
         let cause = match () {
             () if self.known_limit => {
                 format!("The witnesses need a {summary}. Maintainers usually close such reports.")
             }
             () if self.missing_rewrite => format!(
-                "The cause is {summary}: `(simplify TERM)` gives another result in the reference, and the target is quick with \
+                "The cause is {summary}: the reference simplifies a term differently, and the target is quick with \
                  that result in place of the term. {}.",
                 if self.sufficient {
                     "The reference is slow too if the term's arguments are hidden from its rewriter"
@@ -45,8 +52,13 @@ impl CauseReport {
             ),
             () => format!("The script needs {summary} to be slow."),
         };
-        let stuck = self.location.as_ref().map(|location| format!("\n{}", location.markdown(true)));
-        format!("\n## Cause\n\n{cause}\n{}", stuck.unwrap_or_default())
+        let shown = self.location.iter().flat_map(|location| &location.rewrites).map(|[term, ours, theirs]| {
+            fenced(
+                "smt2",
+                &format!("{term}\n; the target simplifies it to\n{ours}\n; the reference simplifies it to\n{theirs}\n"),
+            )
+        });
+        shown.fold(cause + "\n", |all, block| format!("{all}\n{}\n", block.trim_end()))
     }
 }
 

@@ -272,8 +272,8 @@ impl Defect {
         out.push_str(&known::section(text, *slow, *tried));
         match explains {
             0 => writeln!(out, "."),
-            1 => writeln!(out, ", and on 1 instance without it."),
-            count => writeln!(out, ", and on {count} instances without it."),
+            1 => writeln!(out, ". It occurs in 1 further script."),
+            count => writeln!(out, ". It occurs in {count} further scripts."),
         }
     }
 }

@@ -56,7 +56,10 @@ fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
         (folder.path(), format!("fuzz {SOLVERS} --confirm-limit 1s --seeds in --pop 2 --generations 0 --no-hunt"));
     let read = |name: &str| fs::read_to_string(at.join(name)).expect(name);
     printed(at, &format!("{fuzz} --no-confirm --out run"));
+    printed(at, "triage run --out run/triage --no-explain --limit 900ms --budget 1ms");
+    let other = read("run/triage/defects.jsonl");
     let triage = json(at, "triage run --out run/triage --no-explain");
+    assert_eq!(read("run/triage-1/defects.jsonl"), other, "a triage with other options is kept");
     let defects = triage["defects"].as_array().expect("a list");
     let mut causes: Vec<_> =
         defects.iter().map(|it| format!("{} {}", it["cause"]["summary"], it["severity"]["members"])).collect();
@@ -65,6 +68,8 @@ fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
     for file in ["001/reduced.smt2", "002/reduced.smt2", "001/report.md", "002/issue.md", "002/flamegraph.svg"] {
         assert_eq!(read(&format!("run/defects/{file}")), read(&format!("run/triage/clusters/{file}")));
     }
+    let issues = read("run/defects/001/issue.md") + &read("run/defects/002/issue.md");
+    assert!(issues.contains("; the reference simplifies it to\n(- 1)"), "{issues}");
     let summary: Value = serde_json::from_str(&read("run/summary.json")).expect("JSON");
     let replayed = json(at, "fuzz --replay run --out again");
     for count in [
@@ -72,6 +77,7 @@ fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
         &summary["distinct_defects"],
         &json(at, "status run")["runs"][0]["confirmed"],
         &replayed["defects"],
+        &json(at, "status run again")["confirmed"],
     ] {
         assert_eq!(count, 2);
     }

@@ -1,9 +1,12 @@
 //! Reduces a narrowed candidate without letting it slip to another cause, and samples the result's stacks.
 
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
 use super::narrowing::looks_slow;
 use super::{SAMPLED, Session};
 use crate::defects::event::{Dismissal, Fact, Form, Reduced, Stored};
-use crate::defects::examine::Work;
+use crate::defects::examine::{Examine, Work};
 use crate::defects::signature::{Operators, applications};
 use crate::defects::store::Entry;
 use crate::evaluate::runtime::ran_out;
@@ -15,8 +18,13 @@ use crate::reduce::{Ended, Reduction, reduce};
 use crate::smtlib::script::Script;
 use crate::solver::process::Interrupt;
 
-/// The target is first asked for a quick check's limit divided by this.
-const TRIVIAL_SHARE: u32 = 3;
+/// CPU time in which a fork server answers a trivial script.
+const AT_ONCE: Duration = Duration::from_millis(15);
+
+/// Against another version, a reduction ends after so many limits if its script has at most so many bytes. The last steps cost
+/// most, gain little, and often end in a script that needs several changes of the solver at once.
+const ENOUGH_LIMITS: f64 = 4.0;
+const SMALL_BYTES: usize = 220;
 
 impl Session {
     /// The reduced form or a dismissal. After an interrupt it is a narrowed form, from which the next reduction goes on.
@@ -74,9 +82,14 @@ impl Session {
         let narrowed = entry.signature().filter(|it| it.sufficient && script == entry.script());
         let sufficient = narrowed.map(|it| &it.missing_rewrites);
         let pattern = entry.pattern.as_ref().map(|(_, pattern)| pattern).filter(|pattern| pattern.occurs(script));
-        let same_cause = SameCause { slow: &slow, session: self, work, differing, needs_one, sufficient, pattern };
+        let is_small = &AtomicBool::new(false);
+        let on_best = |best: &Script, _: &_, _: &_| {
+            is_small.store(self.setting.text(best).len() <= SMALL_BYTES, Ordering::Relaxed)
+        };
+        let same_cause =
+            SameCause { is_small, slow: &slow, session: self, work, differing, needs_one, sufficient, pattern };
         let property = Modulo { property: &same_cause, known: &self.known };
-        Ok(match reduce(script, &property, &cores.plan(), &|_, _, _| {}, work.interrupt)? {
+        Ok(match reduce(script, &property, &cores.plan(), &on_best, work.interrupt)? {
             Some(reduction) => Ok(reduction),
             None => Err(match self.known.iter().find(|pattern| pattern.occurs(script)) {
                 Some(pattern) => Dismissal::Known(pattern.name.to_string()),
@@ -90,6 +103,8 @@ impl Session {
 struct SameCause<'a> {
     slow: &'a Slow<'a>,
     session: &'a Session,
+    /// Whether the best script so far is small.
+    is_small: &'a AtomicBool,
     work: &'a Work<'a>,
     /// The operators at which target and reference simplify the input differently.
     differing: Operators,
@@ -102,6 +117,13 @@ struct SameCause<'a> {
 }
 
 impl SameCause<'_> {
+    fn is_enough(&self) -> bool {
+        let seconds = ENOUGH_LIMITS * self.slow.settings.limit.as_secs_f64().max(0.5);
+        self.session.compares_rewrites()
+            && self.is_small.load(Ordering::Relaxed)
+            && self.work.meter.spent().solver_seconds > seconds
+    }
+
     fn has_same_rewrites(&self, script: &Script) -> Result<bool, OracleError> {
         let differing = self.session.differing_operators(script, self.work)?;
         Ok(differing.is_subset(&self.differing) && !(self.needs_one && differing.is_empty()))
@@ -110,25 +132,32 @@ impl SameCause<'_> {
 
 impl Property for SameCause<'_> {
     fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+        if rigour == Rigour::Look && self.is_enough() {
+            return Ok(Judgement::Fails);
+        }
         let lacks_operator = self.needs_one && !applications(script).any(|(_, name)| self.differing.contains(name));
         if lacks_operator || self.pattern.is_some_and(|pattern| !pattern.occurs(script)) {
             return Ok(Judgement::Fails);
         }
         // The target answers most scripts at once, and then the up to three runs of the other checks are saved.
         if rigour == Rigour::Look
-            && self.slow.screen_target(script, None, self.slow.look() / TRIVIAL_SHARE, interrupt)?.answer.is_solved()
+            && self.session.compares_rewrites()
+            && self.slow.screen_target(script, None, self.slow.look().min(AT_ONCE), interrupt)?.answer.is_solved()
         {
             return Ok(Judgement::TargetAnswers);
         }
         if self.needs_one && !self.has_same_rewrites(script)? {
             return Ok(Judgement::Fails);
         }
-        let judgement = self.slow.judge(script, rigour, interrupt)?;
-        let has_slipped = || match self.sufficient.filter(|_| rigour == Rigour::Look) {
-            Some(rewrite) => self.session.is_sufficient(script, rewrite, self.work).map(|is| !is),
-            None => Ok(!self.needs_one && !self.has_same_rewrites(script)?),
-        };
-        Ok(if judgement == Judgement::Holds && has_slipped()? { Judgement::Fails } else { judgement })
+        if let Some(rewrite) = self.sufficient.filter(|_| rigour == Rigour::Look)
+            && !self.session.is_sufficient(script, rewrite, self.work)?
+        {
+            return Ok(Judgement::Fails);
+        }
+        Ok(match self.slow.judge(script, rigour, interrupt)? {
+            Judgement::Holds if !self.needs_one && !self.has_same_rewrites(script)? => Judgement::Fails,
+            judgement => judgement,
+        })
     }
 
     fn is_provisional(&self) -> bool {

@@ -106,6 +106,23 @@ impl Session {
         Ok(probes)
     }
 
+    /// One term for each of these missing rewrites, with what the target and the reference simplify it to.
+    pub(super) fn examples(
+        &self,
+        script: &Script,
+        missing: &Operators,
+        work: &Work<'_>,
+    ) -> Result<Vec<[String; 3]>, OracleError> {
+        let mut examples = Vec::new();
+        for (_, mut terms) in self.differences(script, work)?.into_iter().filter(|(it, _)| missing.contains(*it)) {
+            let (term, theirs) = terms.swap_remove(0);
+            let ours = self.simplified(self.target.solver(), script, &[term], work)?.pop();
+            let text = print_term(&script.terms, term, self.setting.dialect).ok();
+            examples.extend(text.zip(ours).map(|(text, ours)| [text, ours, theirs]));
+        }
+        Ok(examples)
+    }
+
     pub(super) fn differing_operators(&self, script: &Script, work: &Work<'_>) -> Result<Operators, OracleError> {
         Ok(self.differences(script, work)?.into_keys().map(str::to_owned).collect())
     }

@@ -46,11 +46,14 @@ pub(super) fn of_defect(store: &Store, list: &List, index: usize) -> BTreeMap<St
         let (logic, versions) = (variants::logic_name(best.reported()), defect.versions.as_ref().and_then(Known::now));
         let issue = Issue { defect, confirmed, machine: &setting.machine, family: &setting.family, logic, versions };
         let stuck = cause.function.as_ref().and(cause.location.as_ref()).map(|it| format!("\n#{}", it.markdown(false)));
-        files.push((ISSUE, issue.markdown() + &stuck.unwrap_or_default()));
+        files.push((ISSUE, issue.markdown() + "### Cause\n\n" + &cause.explanation() + &stuck.unwrap_or_default()));
         files.push((benchexec::TASK, benchexec::task(REDUCED, confirmed)));
     }
     let mut files: BTreeMap<String, String> = files.into_iter().map(|(name, text)| (name.to_owned(), text)).collect();
-    for (place, entry) in ids.iter().map(|&id| &store.entries[id]).enumerate().skip(1) {
+    // The list counts a script once, but each of its parts may have a witness.
+    let witnesses = store.grouping.cause_of(ids[0]).into_iter().flat_map(|cause| &cause.witnesses);
+    let further = witnesses.map(|(id, _)| id).filter(|id| !ids.contains(id));
+    for (place, entry) in ids.iter().chain(further).map(|&id| &store.entries[id]).enumerate().skip(1) {
         if entry.reduced.is_some() || place <= MOST_UNREDUCED {
             let stem = format!("{WITNESSES}/{:.100}", internal_errors::file_name(&entry.found.name));
             let name = Some(format!("{stem}.smt2")).filter(|name| !files.contains_key(name));

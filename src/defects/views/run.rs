@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::files::{OPTIONAL, of_defect};
 use super::list::why_dropped;
-use super::{ISSUE, List, REPORT_JSON, WITNESSES};
+use super::{HAS_CAUSE, ISSUE, List, REPORT_JSON, WITNESSES};
 use crate::defects::event::Dismissal;
 use crate::defects::store::Store;
 use crate::record::format::{DefectRecord, DefectState};
@@ -25,7 +25,7 @@ pub(crate) fn write_run(store: &mut Store, folders: &mut DefectStore, with_defec
         let is_refuted =
             entry.dismissed == Some(Dismissal::Answered) || entry.judged.as_ref().is_some_and(|it| it.refutes());
         let (state, reason) = match (defect.and_then(|cause| cause.number), why_dropped(store, id)) {
-            (Some(number), _) => (DefectState::Candidate, format!("it has the cause of defect {number:03}")),
+            (Some(number), _) => (DefectState::Candidate, format!("{HAS_CAUSE} {number:03}")),
             (None, Some(why)) => {
                 (if is_refuted { DefectState::Refuted } else { DefectState::Candidate }, why.to_string())
             }

@@ -168,7 +168,7 @@ impl Experiment<'_> {
                 witnesses.push(alone(&read_script(file)?.0, &arm.plants, &is_slow)?);
             }
             let seen = times.iter().find(|(name, _)| defect.path.parent().is_some_and(|folder| folder.ends_with(name)));
-            let seconds = seen.map_or(self.scale.budget.as_secs_f64(), |(_, &seconds)| seconds);
+            let (_, &seconds) = seen.with_context(|| format!("{} has no {TIMES}: choose a new --out", arm.name))?;
             labels.push(Labelled { label, witnesses, seconds });
         }
         // It is not there if nothing was labelled.

@@ -3,7 +3,7 @@
 use std::io::Write;
 
 use super::Fuzzed;
-use crate::defects::views::causes_in;
+use crate::defects::views::{HAS_CAUSE, causes_in};
 use crate::job::instances::instances_in;
 use crate::number::counted;
 use crate::record::format::{Aftermath, Summary};
@@ -71,9 +71,17 @@ impl Fuzzed {
             }
         };
         let folders = DefectStore::read(&self.root).ok().filter(|_| *candidates > 0);
-        let open = folders.map_or(0, |folders| folders.all().filter(|it| it.reason.is_empty()).count());
-        let open = if open > 0 { format!(" ({open} not examined to the end)") } else { String::new() };
-        format!("{found}{open}, {refuted} refuted")
+        let share = |what: &str, is_one: &dyn Fn(&str) -> bool| {
+            let count = folders.iter().flat_map(DefectStore::all).filter(|it| is_one(&it.reason)).count();
+            (count > 0).then(|| format!("{count} {what}"))
+        };
+        let shares = [
+            share("with the cause of a defect", &|reason| reason.starts_with(HAS_CAUSE)),
+            share("not examined to the end", &str::is_empty),
+        ];
+        let shares = shares.into_iter().flatten().collect::<Vec<_>>().join(", ");
+        let shares = if shares.is_empty() { shares } else { format!(" ({shares})") };
+        format!("{found}{shares}, {refuted} refuted")
     }
 
     fn learned(&self) -> Option<String> {

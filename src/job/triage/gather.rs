@@ -2,13 +2,14 @@
 
 use std::collections::HashMap;
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail, ensure};
 
 use super::TriageRequest;
 use crate::config::format_duration;
-use crate::defects::views::JSON;
+use crate::console::say;
+use crate::defects::views::{CLUSTERS, JSON, LIST};
 use crate::defects::{Dismissal, Examine, Fact, Found, Session, Setting, Store, Stored, import};
 use crate::job::input::{parsed, read as read_text};
 use crate::job::instances::{holds_defects, instances_of};
@@ -17,7 +18,7 @@ use crate::job::patterns::known_at;
 use crate::job::place::{is_same, is_within};
 use crate::job::recorded::recorded;
 use crate::known::{self, Pattern};
-use crate::record::{names, version};
+use crate::record::{names, rendered, version};
 use crate::smtlib::canonical::canonical_hash;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
@@ -137,7 +138,9 @@ pub(super) fn store(
             store.note(id, Fact::Dismissed(why));
         }
     }
-    match Store::read(&args.out)? {
+    let earlier = Store::read(&args.out)?;
+    let confirmed = earlier.as_ref().map_or(0, |earlier| earlier.defects().count());
+    match earlier {
         Some(earlier) if !session.has_made(&earlier, interrupt) => {}
         Some(earlier) if earlier.has_request_of(&store) => return Ok(earlier),
         Some(earlier) => import::adopt(&mut store, &earlier, known),
@@ -155,5 +158,17 @@ pub(super) fn store(
     for (_, run) in &runs {
         import::adopt(&mut store, run, known);
     }
+    store.group();
+    if store.defects().count() < confirmed {
+        set_aside(&args.out)?;
+    }
     Ok(store)
+}
+
+/// Keeps an earlier triage whose folder is needed.
+pub(super) fn set_aside(out: &Path) -> anyhow::Result<()> {
+    // The store goes last, so that a move which is killed is made again.
+    let kept = rendered::set_aside(&out.canonicalize()?, &[CLUSTERS, LIST, JSON, names::STORE])?;
+    say!("{} had a triage with other inputs, options or builds, which is now in {}", out.display(), kept.display());
+    Ok(())
 }

@@ -14,6 +14,15 @@ const SHOWN: usize = 100;
 
 const HEADINGS: [&str; 7] = ["kind", "run", "like", "who is wrong", "why", "times", "size [B]"];
 
+/// The wrong answers, wrong models and crashes, each once: several runs may have reduced one to the same script.
+pub(super) fn distinct_wrong(study: &Study) -> Vec<&crate::hunt::outcome::Defect> {
+    let findings = study.runs().flat_map(|run| run.findings.iter().flatten()).map(|finding| &finding.defect);
+    let wrong = findings.filter(|it| it.like.is_none() && it.kind.is_wrong());
+    // Format 1 has no shapes.
+    let mut seen = std::collections::BTreeSet::new();
+    wrong.filter(|it| it.shape.is_empty() || seen.insert((it.kind, &it.solvers, &it.shape))).collect()
+}
+
 /// Writes what the hunts of all runs found; nothing if no run has hunted.
 pub(super) fn write(out: &mut String, study: &Study) {
     if study.runs().all(|run| run.findings.is_none()) {
@@ -32,6 +41,10 @@ pub(super) fn write(out: &mut String, study: &Study) {
          evidence.</p>",
         count(found.len(), "finding")
     );
+    let distinct = distinct_wrong(study).len();
+    if distinct < found.len() {
+        let _ = writeln!(out, "<p>The verdict counts {distinct}: the others repeat one, or show no wrong result.</p>");
+    }
     if found.len() > SHOWN {
         let _ = writeln!(out, "<p>The first {SHOWN} are shown.</p>");
     }

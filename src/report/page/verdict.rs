@@ -104,11 +104,7 @@ fn sentence(study: &Study) -> String {
         0 => "no confirmed performance defect".to_owned(),
         count => format!("{count} confirmed {}", plural(count, "performance defect")),
     };
-    let findings = study.runs().flat_map(|run| run.findings.iter().flatten()).map(|finding| &finding.defect);
-    let mut wrong: Vec<_> = findings.filter(|it| it.like.is_none() && it.kind.is_wrong()).collect();
-    // Several runs may have reduced one finding to the same script. Format 1 has no shapes.
-    let mut seen = BTreeSet::new();
-    wrong.retain(|it| it.shape.is_empty() || seen.insert((it.kind, &it.solvers, &it.shape)));
+    let wrong = super::findings::distinct_wrong(study);
     let whose =
         Vec::from_iter(wrong.iter().flat_map(|it| it.solvers.iter().cloned()).collect::<BTreeSet<_>>()).join(", ");
     let wrong = match wrong.len() {
