@@ -158,6 +158,9 @@ pub(crate) struct Reduced {
     pub(crate) form: Form,
     /// Whether the reduction was stopped before its end.
     pub(crate) unfinished: bool,
+    /// Whether it ended at a small script, and left the last steps to spare time.
+    #[serde(default)]
+    pub(crate) ended_early: bool,
     /// The nearest relative that the target answers.
     pub(crate) nearest: Option<Stored>,
     /// The same with wider bit-vectors, to be confirmed in its place.

@@ -127,7 +127,13 @@ impl<'a> Work<'a> {
     pub(super) fn run(&mut self, step: Step, entry: &Entry, examiner: &dyn Examine) -> Result<(), Error> {
         let fact = match step {
             Step::Narrow => return examiner.narrow(entry, self),
-            Step::Reduce | Step::ReduceVague | Step::Retry | Step::Check | Step::Finish | Step::CheckAny => {
+            Step::Reduce
+            | Step::ReduceVague
+            | Step::Retry
+            | Step::Check
+            | Step::Finish
+            | Step::FinishSmall
+            | Step::CheckAny => {
                 return examiner.reduce(entry, self);
             }
             Step::Confirm => {

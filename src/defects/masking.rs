@@ -1,13 +1,17 @@
 //! Changes of a script that test what it needs: an operator is masked by variables, or hidden from rewriters.
 
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::signature::{Operators, applications, operator_of};
-use crate::operator::declarations::{assertion_point, fresh_variable, taken_names, tidy};
+use crate::operator::declarations::{assertion_indices, assertion_point, fresh_variable, taken_names, tidy};
 use crate::smtlib::script::{Command, Script};
 use crate::smtlib::signature::table;
 use crate::smtlib::sort::Sort;
-use crate::smtlib::term::{TermId, Terms};
+use crate::smtlib::term::{Head, TermId, Terms};
+
+/// A script is split into so many pieces at most, and by its variables only if it has at most so many assertions.
+const MOST_PIECES: usize = 6;
+const MOST_GROUPED: usize = 100;
 
 /// The script with these terms of its assertions replaced.
 pub(super) fn replaced(mut script: Script, by: &FxHashMap<TermId, TermId>) -> Script {
@@ -52,6 +56,38 @@ pub(super) fn hidden(script: &Script, operator: &str) -> Option<Script> {
         by.insert(term, out.terms.with_arguments(term, &arguments));
     }
     Some(replaced(out, &by))
+}
+
+/// The script with only some of its assertions, by their positions among the commands.
+pub(super) fn with_assertions(script: &Script, is_kept: &dyn Fn(&usize) -> bool) -> Script {
+    let (mut part, mut indices) = (script.clone(), 0..);
+    part.commands.retain(|it| indices.next().is_some_and(|index| is_kept(&index)) || !matches!(it, Command::Assert(_)));
+    tidy(&mut part);
+    part.compacted()
+}
+
+/// The groups of assertions that share no variable; else the two halves. A single assertion has no pieces.
+pub(super) fn pieces(script: &Script) -> Vec<Script> {
+    let (all, terms) = (assertion_indices(script), &script.terms);
+    let mut groups: Vec<(Vec<usize>, FxHashSet<TermId>)> = Vec::new();
+    for &index in all.iter().filter(|_| all.len() <= MOST_GROUPED) {
+        let own: FxHashSet<TermId> = terms
+            .subterms(script.commands[index].terms().into_iter())
+            .filter(|&it| matches!(terms.head(it), Head::Constant(_)))
+            .collect();
+        let mut joined = (vec![index], own.clone());
+        for (indices, variables) in groups.extract_if(.., |(_, variables)| !variables.is_disjoint(&own)) {
+            joined.0.extend(indices);
+            joined.1.extend(variables);
+        }
+        groups.push(joined);
+    }
+    let chosen: Vec<&[usize]> = match (all.len(), groups.len()) {
+        (..2, _) => Vec::new(),
+        (count, ..2) => all.chunks(count.div_ceil(2)).collect(),
+        _ => groups.iter().map(|(indices, _)| &indices[..]).take(MOST_PIECES).collect(),
+    };
+    chosen.into_iter().map(|indices| with_assertions(script, &|index| indices.contains(index))).collect()
 }
 
 /// The script with nothing asserted or asked. It keeps all terms.

@@ -54,6 +54,7 @@ impl Pending<'_> {
                 self.unrelated(causes.flat_map(|cause| self.doubtful(cause)).filter(is_open).collect())
             }
             Step::Finish => reported(&|it| it.reduced.as_ref().is_some_and(|reduced| reduced.unfinished)),
+            Step::FinishSmall => reported(&|it| it.reduced.as_ref().is_some_and(|reduced| reduced.ended_early)),
             Step::Generalise => {
                 let is_new = |cause: &&Cause| cause.witnesses.iter().all(|&(id, _)| !store.entries[id].is_generalised);
                 // A missing rewrite says more than a pattern would.

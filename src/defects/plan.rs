@@ -70,7 +70,7 @@ impl Plan {
         let is_affordable = |step: &Step| match (step, left) {
             (_, None) => true,
             (Step::Confirm, Some(left)) => is_first || left >= confirmation,
-            (Step::Repeat, Some(left)) => left >= 5.0 * confirmation,
+            (Step::Repeat | Step::FinishSmall, Some(left)) => left >= 5.0 * confirmation,
             (_, Some(left)) => left > 0.0,
         };
         let all = [Step::Confirm, Step::Narrow, Step::Reduce, Step::ReduceVague, Step::Check]

@@ -45,6 +45,8 @@ const SHORTEST_SHORT: Duration = Duration::from_millis(125);
 /// CPU time for which a witness is sampled. It does not depend on the limit, so that stacks of different runs compare.
 const SAMPLED: Duration = Duration::from_millis(250);
 const FIRST_SEEDS: u32 = 4;
+/// Limits that a pattern, or the reduction of a small script, may take against another version.
+const ENOUGH_LIMITS: f64 = 4.0;
 
 /// The solvers of a session.
 #[derive(Debug)]
@@ -137,6 +139,12 @@ impl Session {
         };
         store.setting().has_builds_of(&self.setting)
             && !(is_own_build(self.target.solver()) && store.defects().any(|cause| is_answered(cause.best)))
+    }
+
+    /// Whether a step may end early. That is only so against another version, where rewrites and stacks tell causes apart.
+    fn has_spent_enough(&self, work: &Work<'_>) -> bool {
+        let seconds = ENOUGH_LIMITS * self.limits.search_limit.as_secs_f64().max(0.5);
+        self.compares_rewrites() && work.meter.spent().solver_seconds > seconds
     }
 
     /// Whether the reference is another version or build of the target.
@@ -299,7 +307,7 @@ impl Examine for Session {
     fn describe(&self, step: Step, entry: &Entry, work: &Work<'_>) -> Result<Option<Fact>, Error> {
         Ok(Some(match step {
             Step::Generalise => {
-                let is_over = || work.is_over();
+                let is_over = || work.is_over() || self.has_spent_enough(work);
                 let cores = self.cores(work, &is_over);
                 match cores.learned_by(&self.slow(&cores)?, entry.script(), &entry.found.pattern_name(), None) {
                     Err(OracleError::Interrupted) if !work.interrupt.is_set() => return Ok(None),

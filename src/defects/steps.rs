@@ -32,6 +32,8 @@ pub(crate) enum Step {
     Explain,
     /// Reduces a further candidate of a cause whose witnesses are all refuted.
     Retry,
+    /// Goes on with a reduction that ended early at a small script.
+    FinishSmall,
     /// Extends a confirmation to three runs and ten seeds.
     Repeat,
     /// Reduces any attributed candidate.
@@ -42,9 +44,13 @@ impl Step {
     fn purpose(self) -> Purpose {
         match self {
             Step::Narrow => Purpose::Attribution,
-            Step::Reduce | Step::ReduceVague | Step::Retry | Step::Check | Step::Finish | Step::CheckAny => {
-                Purpose::Reductions
-            }
+            Step::Reduce
+            | Step::ReduceVague
+            | Step::Retry
+            | Step::Check
+            | Step::Finish
+            | Step::FinishSmall
+            | Step::CheckAny => Purpose::Reductions,
             Step::Generalise => Purpose::Patterns,
             Step::Confirm | Step::Repeat => Purpose::Confirmation,
             Step::Locate | Step::Explain => Purpose::Explanation,
@@ -122,7 +128,7 @@ pub(crate) fn advance(
             Err(message) => store.note(id, Fact::Dismissed(Dismissal::Internal(message))),
         }
         store.done.insert((step, id));
-        if step == Step::Finish {
+        if matches!(step, Step::Finish | Step::FinishSmall) {
             store.done.retain(|&(earlier, of)| of != id || earlier == step);
         }
     }

@@ -217,6 +217,16 @@ fn defects_get_the_lowest_numbers_of_a_run_and_no_candidate_is_lost() {
 }
 
 #[test]
+fn a_script_falls_into_the_assertions_that_share_variables_or_else_into_halves() {
+    let sizes = |atoms: &[&str]| -> Vec<usize> {
+        masking::pieces(&script(&atoms.join(")(assert "))).iter().map(|it| it.assertions().count()).collect()
+    };
+    assert_eq!(sizes(&["(< n 0)", PRODUCT, ATOMS[5], AT]), [1, 3]);
+    assert_eq!(sizes(&[AT, NUMBER, BOTH]), [2, 1]);
+    assert!(sizes(&[AT]).is_empty());
+}
+
+#[test]
 fn a_hidden_operator_has_only_fresh_arguments() {
     let text = empty(Path::new(""))
         .setting()

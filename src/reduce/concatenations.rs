@@ -4,6 +4,7 @@
 use super::edit::{Draft, Edit};
 use super::search::{Search, Stop};
 use super::terms::levels;
+use crate::smtlib::script::Script;
 use crate::smtlib::sort::Sort;
 use crate::smtlib::term::{Head, TermId, Terms};
 
@@ -13,12 +14,25 @@ impl Search<'_> {
     /// # Errors
     /// [`Stop`]
     pub(super) fn flatten_concatenations(&mut self) -> Result<(), Stop> {
-        let mut draft = Draft::new(self.best());
-        let used = levels(&draft.script).concat();
-        let edit = |term| Some(Edit::Replace(term, flatter(&mut draft.script.terms, term)?));
-        let edits: Vec<Edit> = used.into_iter().filter_map(edit).collect();
+        let (draft, edits) = flattening(self.best());
         self.make(&draft, &edits).map(drop)
     }
+}
+
+fn flattening(script: &Script) -> (Draft, Vec<Edit>) {
+    let mut draft = Draft::new(script);
+    let used = levels(&draft.script).concat();
+    let edit = |term| Some(Edit::Replace(term, flatter(&mut draft.script.terms, term)?));
+    let edits = used.into_iter().filter_map(edit).collect();
+    (draft, edits)
+}
+
+/// The script with up to two levels of brackets taken out. More could blow up concatenations that share their parts.
+pub(crate) fn flattened(script: &Script) -> Script {
+    (0..2).fold(script.clone(), |script, _| {
+        let (draft, edits) = flattening(&script);
+        draft.with(&edits).compacted()
+    })
 }
 
 /// The same string with fewer brackets or literals; `None` if `term` is no concatenation, or has none to spare.

@@ -5,7 +5,7 @@
 //! under a small part of the limit, and makes sure of many steps at once ([`search`]).
 
 pub mod commands;
-mod concatenations;
+pub(crate) mod concatenations;
 pub mod cosmetics;
 pub mod edit;
 pub mod letters;

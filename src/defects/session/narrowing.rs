@@ -3,15 +3,15 @@
 use super::Session;
 use crate::defects::event::{Dismissal, Fact, Form, Stored};
 use crate::defects::examine::Work;
-use crate::defects::masking::masked;
+use crate::defects::masking::{masked, pieces, with_assertions};
 use crate::defects::signature::{Operators, Signature, is_specific};
 use crate::defects::store::Entry;
 use crate::known::{Numbers, neutralised};
-use crate::operator::declarations::{assertion_indices, tidy};
+use crate::operator::declarations::assertion_indices;
 use crate::operator::normal::{OPENINGS, opened};
 use crate::oracle::OracleError;
 use crate::reduce::property::{Judgement, Property, Rigour, Slow};
-use crate::smtlib::script::{Command, Script};
+use crate::smtlib::script::Script;
 
 /// Checks that one candidate may take to drop assertions. A reduction does the rest.
 const MOST_CHECKS: usize = 24;
@@ -86,11 +86,19 @@ impl Session {
         }
         // An operator that was not needed may be a cause of its own.
         let without_needed = without_needed.filter(|without| narrowed != asserted && *without != asserted);
+        // A check of its own, because the reference may need longer for a part than for the whole.
+        let if_slow = |part: Script| -> Result<_, OracleError> {
+            Ok(looks_slow(&self.slow(&self.cores(work, &|| false))?, &part, work)?.then_some(part))
+        };
         let mut parts = Vec::new();
-        for part in rest.into_iter().chain(without_needed) {
-            // A check of its own, because the reference may need longer for a part than for the whole.
-            parts.extend(looks_slow(&self.slow(&self.cores(work, &|| false))?, &part, work)?.then_some(part));
+        if let Some(rest) = rest {
+            parts.extend(if_slow(rest.clone())?);
+            // Assertions that have nothing to do with a second cause may make the rest hard for the reference.
+            for piece in if parts.is_empty() { pieces(&rest) } else { Vec::new() } {
+                parts.extend(if_slow(piece)?);
+            }
         }
+        parts.extend(without_needed.map(if_slow).transpose()?.flatten());
         let (narrowed, missing_rewrites) = self.missing_rewrites(narrowed, is_slow, work)?;
         let signature = Some(self.signature(&narrowed, missing_rewrites, work)?);
         Ok((Form { script: Stored(narrowed), signature }, parts))
@@ -125,13 +133,7 @@ fn dismissal(
 
 /// The script with the assertions that it needs, and the script with only the others, if there are any.
 fn needed_assertions(script: &Script, is_slow: IsSlow<'_>) -> Result<(Script, Option<Script>), OracleError> {
-    let with = |is_kept: &dyn Fn(&usize) -> bool| {
-        let (mut part, mut indices) = (script.clone(), 0..);
-        part.commands
-            .retain(|it| indices.next().is_some_and(|index| is_kept(&index)) || !matches!(it, Command::Assert(_)));
-        tidy(&mut part);
-        part.compacted()
-    };
+    let with = |is_kept: &dyn Fn(&usize) -> bool| with_assertions(script, is_kept);
     let all = assertion_indices(script);
     let (mut kept, mut chunk, mut checks) = (all.clone(), all.len(), 0);
     while chunk > 1 {

@@ -13,6 +13,7 @@ use crate::evaluate::runtime::ran_out;
 use crate::known::{Modulo, Pattern};
 use crate::oracle::OracleError;
 use crate::oracle::references::as_read;
+use crate::reduce::concatenations::flattened;
 use crate::reduce::property::{Judgement, Property, Rigour, Slow};
 use crate::reduce::{Ended, Reduction, reduce};
 use crate::smtlib::script::Script;
@@ -21,9 +22,8 @@ use crate::solver::process::Interrupt;
 /// CPU time in which a fork server answers a trivial script.
 const AT_ONCE: Duration = Duration::from_millis(15);
 
-/// Against another version, a reduction ends after so many limits if its script has at most so many bytes. The last steps cost
+/// Against another version, a reduction may end early if its script has at most so many bytes. The last steps cost
 /// most, gain little, and often end in a script that needs several changes of the solver at once.
-const ENOUGH_LIMITS: f64 = 4.0;
 const SMALL_BYTES: usize = 220;
 
 impl Session {
@@ -31,14 +31,15 @@ impl Session {
     pub(super) fn reduced(&self, entry: &Entry, work: &Work<'_>) -> Result<Option<Fact>, OracleError> {
         let cores = self.cores(work, &|| false);
         let slow = self.slow(&cores)?;
-        let mut result = self.reduction(entry.script(), entry, work)?;
+        let ended_early = &AtomicBool::new(false);
+        let mut result = self.reduction(entry.script(), entry, ended_early, work)?;
         // Narrowing relies on quick checks, which may have misled it.
         if result.is_err()
             && entry.reduced.is_none()
             && entry.found.script.0.tokens() != entry.script().tokens()
             && let Ok(whole) = self.opened(entry, &slow, work)?
         {
-            result = self.reduction(&whole, entry, work)?;
+            result = self.reduction(&whole, entry, ended_early, work)?;
         }
         let Reduction { script, ended, unsure, nearest, .. } = match result {
             Ok(reduction) => reduction,
@@ -55,6 +56,7 @@ impl Session {
         Ok(Some(Fact::Reduced(Box::new(Reduced {
             form: Form { script: Stored(script), signature },
             unfinished: ended != Ended::Fixpoint,
+            ended_early: ended_early.load(Ordering::Relaxed),
             nearest: nearest.map(Stored),
             widened: None,
             stacks: stacks.map(|stacks| stacks.shares()).unwrap_or_default(),
@@ -65,6 +67,7 @@ impl Session {
         &self,
         script: &Script,
         entry: &Entry,
+        ended_early: &AtomicBool,
         work: &Work<'_>,
     ) -> Result<Result<Reduction, Dismissal>, OracleError> {
         let is_over = || work.is_over();
@@ -84,11 +87,26 @@ impl Session {
         let pattern = entry.pattern.as_ref().map(|(_, pattern)| pattern).filter(|pattern| pattern.occurs(script));
         let is_small = &AtomicBool::new(false);
         let on_best = |best: &Script, _: &_, _: &_| {
-            is_small.store(self.setting.text(best).len() <= SMALL_BYTES, Ordering::Relaxed)
+            is_small.store(entry.reduced.is_none() && self.setting.text(best).len() <= SMALL_BYTES, Ordering::Relaxed)
         };
-        let same_cause =
-            SameCause { is_small, slow: &slow, session: self, work, differing, needs_one, sufficient, pattern };
+        let same_cause = SameCause {
+            is_small,
+            ended_early,
+            slow: &slow,
+            session: self,
+            work,
+            differing,
+            needs_one,
+            sufficient,
+            pattern,
+        };
         let property = Modulo { property: &same_cause, known: &self.known };
+        // The reducer does this late, and might end before.
+        let flat = flattened(script);
+        let is_flat = self.compares_rewrites()
+            && flat.tokens() < script.tokens()
+            && property.judge(&flat, Rigour::Look, work.interrupt)? == Judgement::Holds;
+        let script = if is_flat { &flat } else { script };
         Ok(match reduce(script, &property, &cores.plan(), &on_best, work.interrupt)? {
             Some(reduction) => Ok(reduction),
             None => Err(match self.known.iter().find(|pattern| pattern.occurs(script)) {
@@ -103,8 +121,9 @@ impl Session {
 struct SameCause<'a> {
     slow: &'a Slow<'a>,
     session: &'a Session,
-    /// Whether the best script so far is small.
+    /// Whether the best script of a first reduction is small.
     is_small: &'a AtomicBool,
+    ended_early: &'a AtomicBool,
     work: &'a Work<'a>,
     /// The operators at which target and reference simplify the input differently.
     differing: Operators,
@@ -117,13 +136,6 @@ struct SameCause<'a> {
 }
 
 impl SameCause<'_> {
-    fn is_enough(&self) -> bool {
-        let seconds = ENOUGH_LIMITS * self.slow.settings.limit.as_secs_f64().max(0.5);
-        self.session.compares_rewrites()
-            && self.is_small.load(Ordering::Relaxed)
-            && self.work.meter.spent().solver_seconds > seconds
-    }
-
     fn has_same_rewrites(&self, script: &Script) -> Result<bool, OracleError> {
         let differing = self.session.differing_operators(script, self.work)?;
         Ok(differing.is_subset(&self.differing) && !(self.needs_one && differing.is_empty()))
@@ -132,7 +144,8 @@ impl SameCause<'_> {
 
 impl Property for SameCause<'_> {
     fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
-        if rigour == Rigour::Look && self.is_enough() {
+        if rigour == Rigour::Look && self.is_small.load(Ordering::Relaxed) && self.session.has_spent_enough(self.work) {
+            self.ended_early.store(true, Ordering::Relaxed);
             return Ok(Judgement::Fails);
         }
         let lacks_operator = self.needs_one && !applications(script).any(|(_, name)| self.differing.contains(name));

@@ -170,7 +170,7 @@ fn member(store: &Store, entry: &Entry) -> Member {
         path: entry.found.path.clone(),
         found: Size::of(&whole.script.0, setting.dialect),
         reduced: reduced.map(|script| Size::of(script, setting.dialect)),
-        unfinished: entry.reduced.as_ref().is_some_and(|reduced| reduced.unfinished),
+        unfinished: entry.reduced.as_ref().is_some_and(|reduced| reduced.unfinished || reduced.ended_early),
         text: reduced.map(|script| setting.text(script)),
     }
 }

@@ -168,7 +168,8 @@ pub(super) fn store(
 /// Keeps an earlier triage whose folder is needed.
 pub(super) fn set_aside(out: &Path) -> anyhow::Result<()> {
     // The store goes last, so that a move which is killed is made again.
-    let kept = rendered::set_aside(&out.canonicalize()?, &[CLUSTERS, LIST, JSON, names::STORE])?;
+    let kept = rendered::set_aside(&out.canonicalize()?, &[CLUSTERS, LIST, JSON, names::STORE])
+        .context("the earlier triage cannot be moved aside: choose a new --out")?;
     say!("{} had a triage with other inputs, options or builds, which is now in {}", out.display(), kept.display());
     Ok(())
 }
