@@ -12,6 +12,8 @@ use crate::explain::Location;
 use crate::known::{self, Pattern};
 use crate::oracle::performance::RunRow;
 use crate::record::{RecordError, json_lines, names};
+use crate::reduce::size::Size;
+use crate::smtlib::dialect::Dialect;
 use crate::smtlib::script::Script;
 use crate::triage::cluster::shape;
 use crate::triage::expenses::{Expense, Purpose};
@@ -88,7 +90,8 @@ impl Entry {
             Fact::Dismissed(why) => self.dismissed = Some(why),
             Fact::Narrowed(form) => self.narrowed = Some(form),
             Fact::Reduced(reduced) => {
-                self.is_judgement_old |= self.judged.is_some() && reduced.form.script.0.tokens() < self.tokens;
+                let size = |script| Size::of(script, Dialect::SmtLib26);
+                self.is_judgement_old |= self.judged.is_some() && size(&reduced.form.script.0) < size(self.script());
                 self.reduced = Some(reduced);
             }
             Fact::Generalised(learned) => {

@@ -90,6 +90,16 @@ fn a_known_limit_keeps_its_number_and_comes_last() {
 }
 
 #[test]
+fn a_witness_whose_literal_shrinks_is_confirmed_again() {
+    let long = AT.replace('x', "xyz");
+    let mut store = of(&[&long]);
+    for (atom, is_old) in [(&long[..], false), (AT, true)] {
+        store.note(0, Fact::Reduced(Box::new(Reduced::imported(script(atom)))));
+        assert_eq!(store.entries[0].is_judgement_old, is_old);
+    }
+}
+
+#[test]
 fn a_missing_rewrite_decides_before_the_operators() {
     let mut store = empty(Path::new(""));
     let lacking = |name: &'static str| {

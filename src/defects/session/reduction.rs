@@ -87,7 +87,7 @@ impl Session {
         let pattern = entry.pattern.as_ref().map(|(_, pattern)| pattern).filter(|pattern| pattern.occurs(script));
         let is_small = &AtomicBool::new(false);
         let on_best = |best: &Script, _: &_, _: &_| {
-            is_small.store(entry.reduced.is_none() && self.setting.text(best).len() <= SMALL_BYTES, Ordering::Relaxed)
+            is_small.store(entry.reduced.is_none() && self.setting.text(best).len() <= SMALL_BYTES, Ordering::Relaxed);
         };
         let same_cause = SameCause {
             is_small,
