@@ -167,8 +167,8 @@ class Bench:
             )
             losses.append((", ".join(pair), self.lost(pair, [one for each in slow[0] for one in each], f"lost-{number}")))
         for name, pair in [("cvc5", PAIRS[1][::-1]), ("z3", PAIRS[1])]:
-            defects = sorted((ROOT / "results/today" / name).glob("*/reduced.smt2"))
-            losses.append((f"results/today/{name}", self.lost(pair, defects, f"today-{name}")))
+            defects = sorted((ROOT / "benches/slow" / name).glob("*.smt2"))
+            losses.append((f"benches/slow/{name}", self.lost(pair, defects, f"today-{name}")))
         table("slow scripts of the release", "all", "target quick", "no reference", "reference over its short limit")
         for loss in losses:
             row(*loss)

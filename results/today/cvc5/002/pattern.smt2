@@ -1,1 +1,0 @@
-(define-fun individual-787 ((p0 String) (p1 Int)) Bool (! (and (str.prefixof (! p0 :not-literal) (str.++ "a" (! p0 :not-literal))) (str.contains (! p0 :not-literal) (str.from_int (! p1 :literal)))) :assertions))

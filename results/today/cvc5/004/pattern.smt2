@@ -1,1 +1,0 @@
-(define-fun individual-3547 ((p0 String) (p1 String)) Bool (! (and (distinct (str.++ (! p0 :not-literal) (! p1 :not-literal)) (str.++ (! p1 :not-literal) (! p0 :not-literal))) (= (str.++ (! p0 :not-literal) (! p1 :not-literal)) (str.++ (! p1 :not-literal) "b"))) :assertions))

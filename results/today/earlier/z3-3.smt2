@@ -1,3 +1,0 @@
-(declare-fun a () String)
-(assert (= "a" (str.replace "#DTMVf" a "")))
-(check-sat)

@@ -1,1 +1,0 @@
-(define-fun individual-1201 ((p0 String) (p1 String) (p2 Int)) Bool (! (and (str.< (! p0 :literal) (! p1 :not-literal)) (str.prefixof (! p1 :not-literal) (str.from_int (! p2 :not-literal)))) :assertions))

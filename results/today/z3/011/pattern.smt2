@@ -1,1 +1,0 @@
-(define-fun candidate-075 ((p0 String) (p1 String) (p2 String) (p3 Int) (p4 Int)) Bool (! (and (= (str.len (! p0 :not-literal)) (str.to_int (! p1 :not-literal))) (distinct p2 (str.substr (! p1 :not-literal) (! p3 :literal) p4))) :assertions))

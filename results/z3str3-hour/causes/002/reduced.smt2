@@ -1,0 +1,4 @@
+(declare-fun a () String)
+(declare-fun b () String)
+(assert (= (str.++ "R" b) (str.++ a b "j")))
+(check-sat)

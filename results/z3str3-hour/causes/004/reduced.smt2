@@ -1,0 +1,3 @@
+(declare-fun a () Int)
+(assert (distinct "" (int.to.str a)))
+(check-sat)

@@ -1,0 +1,3 @@
+(declare-fun a () String)
+(assert (< 1 (str.indexof a "a" 0)))
+(check-sat)

@@ -1,0 +1,49 @@
+#!/usr/bin/env bash
+# Reproduces results/today or results/z3str3-hour: runs their campaigns with one job, and copies every cause that they list.
+# After an interrupt it continues where it was. PROGRAM names a mulstringfuzz that is built already.
+#
+#   scripts/causes.sh today|z3str3-hour
+set -euo pipefail
+cd "$(dirname "$0")/.."
+[[ ${1:-} =~ ^(today|z3str3-hour)$ ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2; }
+result=$1
+if [ -z "${PROGRAM:-}" ]; then
+    scripts/requirements.sh
+    cargo build --release --locked
+    PROGRAM=${CARGO_TARGET_DIR:-target}/release/mulstringfuzz
+fi
+
+# campaign NAME TARGET REFERENCE BUDGET GENERATOR [OTHER VERSION OF THE TARGET…]
+campaign() {
+    local run=runs/$result/$1 out=results/$result/$1 target=$2 reference=$3 budget=$4 generator=$5 cause file
+    shift 5
+    "$PROGRAM" setup "$target" "$reference" "$@" >/dev/null
+    if [ -d "$run" ]; then
+        "$PROGRAM" fuzz --resume "$run" --jobs 1
+    else
+        "$PROGRAM" fuzz --target "$target" --reference "$reference" --budget "$budget" --generator "$generator" \
+            --instrumented none --seed 1 --jobs 1 --out "$run"
+    fi
+    rm -rf "$out"
+    # A run without candidates has no list.
+    [ -d "$run/triage" ] || return 0
+    "$PROGRAM" triage "$run" --out "$run/triage" --budget 90s --jobs 1 "${@/#/--also=}" >/dev/null
+    mkdir -p "$out"
+    cp "$run/triage/triage.md" "$out/README.md"
+    for cause in "$run"/triage/clusters/*; do
+        for file in reduced.smt2 report.md issue.md flamegraph.svg growth.svg; do
+            [ ! -f "$cause/$file" ] || install -D -m 644 "$cause/$file" "$out/${cause##*/}/$file"
+        done
+    done
+}
+
+# These verify `unsat`.
+"$PROGRAM" setup z3seq cvc5 z3 cvc4@1.8 cvc4 >/dev/null
+if [ "$result" = today ]; then
+    campaign z3 z3@5.5.0 cvc5@1.4.2 8m strings z3@4.16.0 z3@5.4.2
+    campaign cvc5 cvc5@1.4.2 z3@5.5.0 8m strings cvc5@1.0.3 cvc5@1.1.2
+    campaign z3-bit-vectors z3@5.5.0 bitwuzla@0.10.0 2m qf-bv
+    campaign cvc5-bit-vectors cvc5@1.4.2 bitwuzla@0.10.0 2m qf-bv
+else
+    campaign causes z3str3 cvc4 1h strings z3str3@4.13.4 z3@5.4.2
+fi
