@@ -1,0 +1,3 @@
+(declare-fun a () String)
+(assert (str.prefixof (str.++ a "a0") (str.++ "a" a a a)))
+(check-sat)

@@ -1,0 +1,3 @@
+(declare-fun a () String)
+(assert (str.suffixof (str.++ "aba" a) (str.++ a "abba")))
+(check-sat)
