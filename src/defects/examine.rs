@@ -14,6 +14,7 @@ use crate::reduce::property::Meter;
 use crate::smtlib::canonical::canonical_hash;
 use crate::smtlib::script::Script;
 use crate::solver::process::Interrupt;
+use crate::triage::expenses::Purpose;
 
 /// Our own fault, the machine's, or an interrupt; never a solver's failure.
 #[derive(Debug, thiserror::Error)]
@@ -125,29 +126,21 @@ impl<'a> Work<'a> {
     }
 
     pub(super) fn run(&mut self, step: Step, entry: &Entry, examiner: &dyn Examine) -> Result<(), Error> {
-        let fact = match step {
-            Step::Narrow => return examiner.narrow(entry, self),
-            Step::Reduce
-            | Step::ReduceVague
-            | Step::Retry
-            | Step::Check
-            | Step::Finish
-            | Step::FinishSmall
-            | Step::CheckAny => {
-                return examiner.reduce(entry, self);
-            }
-            Step::Confirm => {
+        let fact = match step.purpose() {
+            Purpose::Attribution => return examiner.narrow(entry, self),
+            Purpose::Reductions => return examiner.reduce(entry, self),
+            Purpose::Confirmation if step == Step::Confirm => {
                 let judged = self.confirm(entry, examiner)?;
                 // A smaller form that fails does not take back the confirmation of the larger one.
                 let stands = judged.refusal().is_some() && (entry.is_judgement_old || !is_disproved(&judged));
                 let earlier = entry.judged.clone().filter(|_| entry.is_confirmed() && stands);
                 Some(Fact::Judged(earlier.unwrap_or_else(|| Box::new(judged))))
             }
-            Step::Repeat => {
+            Purpose::Confirmation => {
                 let judged = self.judge(entry.reported(), true, entry, examiner)?;
                 (judged.evidence().is_some() || is_disproved(&judged)).then(|| Fact::Judged(Box::new(judged)))
             }
-            Step::Generalise | Step::Locate | Step::Explain => examiner.describe(step, entry, self)?,
+            _ => examiner.describe(step, entry, self)?,
         };
         self.facts.extend(fact);
         Ok(())

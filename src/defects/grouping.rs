@@ -66,7 +66,7 @@ impl Cause {
             witnesses().take(8).filter_map(|it| likeness(ours, &it.reduced.as_ref()?.stacks)).reduce(f64::max)
         };
         // Two parts of one script are each slow without the other, so a guess needs a witness from another script.
-        let may_guess = || witnesses().any(|witness| witness.found.text != entry.found.text);
+        let may_guess = || rewrites <= 1 && witnesses().any(|witness| witness.found.text != entry.found.text);
         if witnesses().any(|witness| witness.shape == entry.shape) {
             return Some(Link::Shape);
         }
@@ -81,7 +81,7 @@ impl Cause {
             let meets = |it: &String| {
                 if self.known.is_some() { signature.operators.contains(it) } else { signature.leads_to(it) }
             };
-            (rewrites <= 1 && may_guess() && key.operators.iter().any(meets)).then(|| Link::Operators(stacks()))
+            (may_guess() && key.operators.iter().any(meets)).then(|| Link::Operators(stacks()))
         } else if key.operators.is_disjoint(&signature.operators) {
             // Where two versions differ in few places, the same loop is more likely one change than two.
             let is_like = |it: &Signature| !it.operators.is_empty() && it.operators.is_subset(&signature.operators);
@@ -89,9 +89,9 @@ impl Cause {
                 (entry.reduced.is_none() && witnesses().filter_map(Entry::signature).any(is_like))
                     .then_some(Link::Witness)
             };
-            let differ_little = signature.regression && rewrites < 2;
-            let by_stacks =
-                || stacks().filter(|alike| differ_little && may_guess() && *alike >= VERY_ALIKE).map(Link::Stacks);
+            let by_stacks = || {
+                stacks().filter(|alike| signature.regression && may_guess() && *alike >= VERY_ALIKE).map(Link::Stacks)
+            };
             by_pattern().or_else(by_stacks).or_else(like_one)
         } else if key.operators.is_subset(&signature.operators) {
             let (alike, may_be_function) = (stacks(), signature.has_function() && !key.has_function());

@@ -318,7 +318,7 @@ impl Examine for Session {
                 let solvers = (self.target.solver(), self.references.first().unwrap_or(self.target.solver()));
                 let sampling = (&self.sampler, self.short_limit().max(SAMPLED));
                 let mut location = Location::of(entry.reported(), solvers, sampling, &work.meter, work.interrupt)?;
-                if let Some(signature) = entry.signature() {
+                if let Some(signature) = entry.signature().filter(|it| !it.missing_rewrites.is_empty()) {
                     location.rewrites = self.examples(entry.reported(), &signature.missing_rewrites, work)?;
                 }
                 Fact::Located(Box::new(location))

@@ -41,7 +41,7 @@ pub(crate) enum Step {
 }
 
 impl Step {
-    fn purpose(self) -> Purpose {
+    pub(super) fn purpose(self) -> Purpose {
         match self {
             Step::Narrow => Purpose::Attribution,
             Step::Reduce

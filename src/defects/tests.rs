@@ -117,7 +117,7 @@ fn a_missing_rewrite_decides_before_the_operators() {
 fn the_two_parts_of_a_single_script_are_not_joined_by_a_guess() {
     let mut store = empty(Path::new(""));
     witness(&mut store, NUMBER, |it| {
-        it.form.signature.as_mut().expect("one").missing_rewrites.extend(["str.from_int".into()])
+        it.form.signature.as_mut().expect("one").missing_rewrites.extend(["str.from_int".into()]);
     });
     let part = store.add(Found { part_of: Some(0), ..store.entries[0].found.clone() });
     store.note(part, Fact::Reduced(Box::new(Reduced::imported(script(BOTH)))));

@@ -140,12 +140,12 @@ pub(super) fn triaged(
         let taken_over = if run.is_some() { 0 } else { store.defects().count() };
         // A first triage answers quickly. A run, or a triage that goes on, has time for more evidence.
         let repeats = args.extent == Extent::Reports && (run.is_some() || taken_over > 0);
-        let spare = further
-            .first()
-            .map(|_| Step::Retry)
-            .into_iter()
-            .chain([Step::FinishSmall, Step::Repeat].into_iter().filter(|_| repeats));
-        triaging.advance_all(&mut store, &further.iter().copied().chain(spare).collect::<Vec<_>>(), halt)?;
+        let mut steps = further.to_vec();
+        steps.extend((args.extent == Extent::Reports).then_some(Step::Retry));
+        if repeats {
+            steps.extend([Step::FinishSmall, Step::Repeat]);
+        }
+        triaging.advance_all(&mut store, &steps, halt)?;
         let is_cut = is_pending(&store, &session, &Plan::of_triage(&store, None, further));
         let stopped = if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
         let list = triaging.write(&mut store, is_cut.then_some(stopped), taken_over)?;

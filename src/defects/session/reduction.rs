@@ -85,9 +85,10 @@ impl Session {
         let narrowed = entry.signature().filter(|it| it.sufficient && script == entry.script());
         let sufficient = narrowed.map(|it| &it.missing_rewrites);
         let pattern = entry.pattern.as_ref().map(|(_, pattern)| pattern).filter(|pattern| pattern.occurs(script));
+        let may_end_early = entry.reduced.is_none() && self.compares_rewrites();
         let is_small = &AtomicBool::new(false);
         let on_best = |best: &Script, _: &_, _: &_| {
-            is_small.store(entry.reduced.is_none() && self.setting.text(best).len() <= SMALL_BYTES, Ordering::Relaxed);
+            is_small.store(may_end_early && self.setting.text(best).len() <= SMALL_BYTES, Ordering::Relaxed);
         };
         let same_cause = SameCause {
             is_small,
@@ -102,11 +103,11 @@ impl Session {
         };
         let property = Modulo { property: &same_cause, known: &self.known };
         // The reducer does this late, and might end before.
-        let flat = flattened(script);
-        let is_flat = self.compares_rewrites()
-            && flat.tokens() < script.tokens()
-            && property.judge(&flat, Rigour::Look, work.interrupt)? == Judgement::Holds;
-        let script = if is_flat { &flat } else { script };
+        let flat = self.compares_rewrites().then(|| flattened(script)).filter(|flat| flat.tokens() < script.tokens());
+        let script = match &flat {
+            Some(flat) if property.judge(flat, Rigour::Look, work.interrupt)? == Judgement::Holds => flat,
+            _ => script,
+        };
         Ok(match reduce(script, &property, &cores.plan(), &on_best, work.interrupt)? {
             Some(reduction) => Ok(reduction),
             None => Err(match self.known.iter().find(|pattern| pattern.occurs(script)) {

@@ -139,8 +139,9 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     Journal::open(&directory)?;
     write_screening(&directory, &Screening { further_references, small_slots, ladder })?;
     store.save()?;
-    if !store.known().is_empty() {
-        console.say(&format!("known, and not reported: {}", store.known().join("; ")));
+    let known = store.known();
+    if !known.is_empty() {
+        console.say(&format!("known, and not reported: {}", known.join("; ")));
     }
     let ground = Ground { config: &config, lines: &lines, seeds: &seeds, jobs, reserve, interrupt, console };
     ground.setup(bench.source(), |setup| {
