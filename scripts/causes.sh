@@ -37,8 +37,8 @@ campaign() {
     done
 }
 
-# These verify `unsat`.
-"$PROGRAM" setup z3seq cvc5 z3 cvc4@1.8 cvc4 >/dev/null
+# These verify `unsat`. A name without a version would change what the user's `z3` and `cvc5` mean.
+"$PROGRAM" setup z3seq cvc5@1.4.2 z3@5.4.1 cvc4@1.8 cvc4 >/dev/null
 if [ "$result" = today ]; then
     campaign z3 z3@5.5.0 cvc5@1.4.2 8m strings z3@4.16.0 z3@5.4.2
     campaign cvc5 cvc5@1.4.2 z3@5.5.0 8m strings cvc5@1.0.3 cvc5@1.1.2

@@ -17,7 +17,7 @@ fn experiment(folder: &Path, arguments: &[&str]) -> String {
 #[test]
 fn solvers_of_then_stand_beside_those_that_can_be_had() {
     let tactic = "z3@4.8.7 'tactic.default_tactic=(then simplify reduce-invertible smt)'";
-    for name in ["z3", "yices", "bitwuzla", tactic] {
+    for name in ["z3@5.4.1", "yices", "bitwuzla", tactic] {
         solver(name);
     }
     let spec = Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments/fuzzsmt.toml");
@@ -25,7 +25,7 @@ fn solvers_of_then_stand_beside_those_that_can_be_had() {
     // Four solvers that every machine with the tests' solvers has, and formulas of which one is known to show a defect.
     let (before, rest) = text.split_once("solvers = [").expect("its solvers");
     let (_, after) = rest.split_once("\n]").expect("its solvers");
-    let text = format!("{before}solvers = [\"z3\", \"yices\", \"bitwuzla\", \"{tactic}\"]{after}");
+    let text = format!("{before}solvers = [\"z3@5.4.1\", \"yices\", \"bitwuzla\", \"{tactic}\"]{after}");
     let small = "formulas = { max-width = 8, max-constants = 1, max-assertions = 4, compact = true }";
     let text = text.replacen("formulas = { max-width = 10, division = \"guarded\" }", small, 1);
     let text = text.replacen("instances = 40", "instances = 80", 1).replacen("compute =", "seed = 11\ncompute =", 1);

@@ -126,7 +126,7 @@ fn a_solvers_model_of_the_seed_serves_as_an_assignment_whose_truth_is_computed()
     let text = "(set-logic SLIA)\n(declare-sort A 0)\n(declare-fun e () A)\n(declare-fun x () Int)\n\
         (assert (or (= (* 7 x) 91) (not (= e e))))\n(check-sat)\n";
     let options =
-        ["--solver", "z3", "--models-from", "z3seq", "--limit", "2s", "-n", "10", "--incremental", "0", "--json"];
+        ["--solver", "z3@5.4.1", "--models-from", "z3seq", "--limit", "2s", "-n", "10", "--incremental", "0", "--json"];
     let (output, _folder) = hunted(text, &options);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let json: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
@@ -187,8 +187,8 @@ fn a_page_says_how_the_wrong_model_is_seen_by_whom() {
 #[test]
 fn one_program_under_two_names_is_asked_once() {
     let text = "(declare-const p Bool)\n(assert p)\n(check-sat)\n";
-    let path = solver("z3").executable.display().to_string();
-    let (output, _folder) = hunted(text, &["--strategy", "none", "--solver", "z3", "--solver", &path, "--json"]);
+    let path = solver("z3@5.4.1").executable.display().to_string();
+    let (output, _folder) = hunted(text, &["--strategy", "none", "--solver", "z3@5.4.1", "--solver", &path, "--json"]);
     let told = String::from_utf8_lossy(&output.stderr);
     assert!(told.contains("is the same program with the same options as z3@5.4.1"), "{told}");
     let json: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
