@@ -9,8 +9,16 @@ const HOT: f64 = 0.1;
 /// The looping function has this share, unless no function below the search loop has.
 const LOOPING: f64 = 0.25;
 /// Parts of the names of a solver's general search loop, which is on the stack whatever is slow.
-const SEARCH_LOOP: [&str; 7] =
-    ["smt::context::", "TheoryEngine::", "::Theory::", "::theory::eq::", "::prop::", "Minisat::", "CaDiCaL::"];
+const SEARCH_LOOP: [&str; 8] = [
+    "smt::context::",
+    "TheoryEngine::",
+    "::Theory::",
+    "::theory::eq::",
+    "::prop::",
+    "Minisat::",
+    "CaDiCaL::",
+    "::sub_solver::",
+];
 /// Functions below this share are left out of a comparison: a few hundred samples do not measure them.
 const LEAST_SHARE: f64 = 0.03;
 
@@ -96,7 +104,9 @@ impl Stacks {
         let below = &path[path.iter().position(|(name, _)| is_general(name)).unwrap_or(0)..];
         // A theory solver may start a solver of its own, but the loop is in the theory.
         let theory = below.iter().find_map(|(name, _)| theory_of(name)).unwrap_or_default();
-        let specific = || below.iter().filter(|(name, _)| !is_general(name) && name.starts_with(theory));
+        // Z3's sequence solvers keep their parts in a namespace of their own.
+        let is_part = |name: &str| name.starts_with(theory) || (theory.ends_with("seq") && name.starts_with("seq::"));
+        let specific = || below.iter().filter(|(name, _)| !is_general(name) && is_part(name));
         let on_path = specific().rfind(|(_, share)| *share >= LOOPING).or(specific().next()).map(|(name, _)| *name);
         on_path.or_else(|| self.hottest_of_a_theory()).or(path.last().map(|(name, _)| *name))
     }
@@ -176,6 +186,9 @@ pub(super) mod tests {
     fn the_looping_function_is_the_innermost_of_the_first_theory() {
         let stack = "main;smt::context::check;smt::theory_str::check;smt::theory_str::model;smt::context::check;smt::theory_bv::init";
         assert_eq!(stacks(&[(stack, 9)]).looping_function(), Some("smt::theory_str::model"));
+        let parts =
+            stacks(&[("smt::context::check;smt::theory_nseq::check;seq::mem::propagate;seq::sub_solver::check", 9)]);
+        assert_eq!(parts.looping_function(), Some("seq::mem::propagate"));
         let spread = stacks(&[("c::TheoryEngine::check;c::theory::eq::merge", 7), ("c::theory::strings::check", 3)]);
         assert_eq!(spread.looping_function(), Some("c::theory::strings::check"));
     }
