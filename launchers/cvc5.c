@@ -89,7 +89,7 @@ static void install_handlers(void) {
 
 /* What the command line says, beside the library's own options. */
 static const char *file_name;
-static bool sets_incremental, sets_checking, parse_only;
+static bool parse_only, has_timer;
 static char language[32];
 
 static const char *const short_options[][2] = {
@@ -113,6 +113,8 @@ static bool is_known(Cvc5 *solver, const char *name) {
 
 /* Whether an option is on or off, so that no word follows it. */
 static bool is_switch(Cvc5 *solver, const char *name) {
+  /* The library refuses to tell the values of these. */
+  if (!strcmp(name, "output") || !strcmp(name, "trace")) return false;
   const char *value = cvc5_get_option(solver, name);
   check();
   return value && (!strcmp(value, "true") || !strcmp(value, "false"));
@@ -131,12 +133,10 @@ static void limit_time(const char *milliseconds) {
   long limit = strtol(milliseconds, &end, 10);
   if (errno || *end || limit < 0 || !*milliseconds) fail("expected milliseconds for tlimit instead of ", milliseconds);
   struct itimerval timer = {.it_value = {.tv_sec = limit / 1000, .tv_usec = limit % 1000 * 1000}};
-  setitimer(ITIMER_REAL, &timer, NULL);
+  if (!has_timer) setitimer(ITIMER_REAL, &timer, NULL);
 }
 
 static void set(Cvc5 *solver, const char *name, const char *value) {
-  if (!strcmp(name, "incremental")) sets_incremental = true;
-  if (!strcmp(name, "wf-checking")) sets_checking = true;
   if (!strcmp(name, "parse-only")) parse_only = !strcmp(value, "true");
   if (!strcmp(name, "tlimit")) limit_time(value);
   if (!strcmp(name, "lang") || !strcmp(name, "input-language")) snprintf(language, sizeof language, "%s", value);
@@ -184,9 +184,13 @@ static bool ends_with(const char *text, const char *end) {
 }
 
 static int read_arguments(Cvc5 *solver, int count, char **words) {
+  /* The command's defaults for a script in a file, which differ from the library's. Safe mode would refuse them later. */
+  cvc5_set_option(solver, "incremental", "false");
+  if (is_known(solver, "wf-checking")) cvc5_set_option(solver, "wf-checking", "false");
+  file_name = NULL;
   for (int i = 1; i < count; i++) {
     if (words[i][0] == '-') {
-      i += read_option(solver, words[i], i + 1 < count ? words[i + 1] : NULL);
+      i += read_option(solver, strdup(words[i]), i + 1 < count ? words[i + 1] : NULL);
     } else {
       if (file_name) fail("Too many input files specified.", "");
       file_name = words[i];
@@ -195,9 +199,7 @@ static int read_arguments(Cvc5 *solver, int count, char **words) {
   if (!file_name) fail("expected a file: this does not read standard input", "");
   bool is_sygus = strstr(language, "sy") || (!*language && (ends_with(file_name, ".sy") || ends_with(file_name, ".sl")));
   if (is_sygus) cvc5_set_option(solver, "sygus", "true");
-  /* The command's defaults for a script in a file, which differ from the library's. */
-  if (!sets_incremental) cvc5_set_option(solver, "incremental", "false");
-  if (!sets_checking && is_known(solver, "wf-checking")) cvc5_set_option(solver, "wf-checking", "false");
+  has_timer = true;
   cvc5_set_info(solver, "filename", file_name);
   check();
   return is_sygus ? SYGUS : SMT_LIB;
@@ -254,6 +256,8 @@ int main(int count, char **words) {
       fflush(stdout);
       failed = !strncmp(printed, "(error ", 7) && !reads_on(name, printed);
     }
+    /* The command returns to its command line, but the library to its own defaults. */
+    if (!strcmp(name, "reset")) read_arguments(solver, count, words);
     bool is_last = !strcmp(name, "exit");
     free(name);
     if (is_last) break;

@@ -40,7 +40,7 @@ def read_arguments(solver):
             name, value = name.removeprefix("no-"), "false"
         elif name not in known:
             fail("can't understand option " + word)
-        elif not equals and solver.getOption(name) in ("true", "false"):
+        elif not equals and name not in ("output", "trace") and solver.getOption(name) in ("true", "false"):
             value = "true"
         elif not equals:
             value = rest.pop(0) if rest else fail("missing its required argument: option " + word)
@@ -72,6 +72,10 @@ def main():
             continue
         printed = text(command.invoke(solver, symbols))
         say(printed)
+        if name == "reset":
+            # The command returns to its command line, but the library to its own defaults.
+            for option, value in options.items():
+                solver.setOption(option, value)
         if printed.startswith("(error ") and (not name.startswith(HARMLESS) or "unless explicitly enabled" in printed):
             end(1)
 

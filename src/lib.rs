@@ -11,6 +11,9 @@ pub mod isolate; // a panic in the work on one instance, as data
 pub mod number; // numbers as people read them
 pub mod markdown; // texts of others in the Markdown that we write
 pub mod shell; // words for the shell, in what we write
+mod spreadsheet; // texts of others in the CSV that we write
+mod note; // what a user is told once
+mod text; // a file as people save it → its text
 pub mod semantics; // values and ground evaluation of terms: the oracle that needs no solver
 pub mod generator; // fresh scripts
 pub mod operator; // crossover and mutation

@@ -2,6 +2,7 @@
 
 mod judged;
 pub mod releases;
+mod row;
 mod table;
 
 use std::time::Duration;
@@ -13,11 +14,14 @@ use crate::evaluate::individual::Timed;
 use crate::evaluate::runtime::ran_out;
 use crate::isolate::isolated;
 use crate::oracle::OracleError;
+use crate::oracle::each_query::Judge;
+use crate::oracle::model::has_option_of_meaning;
 use crate::oracle::prover::{Prover, Question};
 use crate::semantics::interpretation::Interpretation;
 use crate::smtlib::script::Script;
 use crate::solver::answer::Answer;
 use crate::solver::process::Interrupt;
+use row::Run;
 
 /// What makes a solver bad on an instance.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -53,6 +57,8 @@ impl Verdict {
             _ if ran_out(timed, limit) => Verdict::Slow,
             Answer::Sat | Answer::Unsat => Verdict::Answers,
             Answer::Unknown(_) => Verdict::GivesUp,
+            // By a limit of its own: a starved run would have taken longer.
+            Answer::Timeout if timed.wall_seconds < limit.as_secs_f64() => Verdict::GivesUp,
             Answer::Crash(_) | Answer::InvalidModel(_) => Verdict::Fails,
             _ => Verdict::Unclear,
         }
@@ -117,7 +123,7 @@ impl Cell {
 pub struct Row {
     /// The instance's name.
     pub instance: String,
-    /// A run for each solver, in their order.
+    /// A run for each solver, in their order. Of several queries they show the one where solvers differ most, and their details name it.
     pub cells: Vec<Cell>,
     /// The first solver, in their order, on which it is bad.
     pub first_bad: Option<String>,
@@ -189,42 +195,38 @@ impl Matrix {
         on_run: &(dyn Fn(&str, &str, &Cell) + Sync),
         interrupt: &Interrupt,
     ) -> Matrix {
-        let told = |name: &str, prover: &dyn Prover, cell: Cell| {
-            on_run(name, prover.name(), &cell);
-            cell
-        };
-        let rows: Vec<Option<Vec<Cell>>> = match measure {
-            Measure::Time => {
-                let pairs: Vec<(&Subject, &dyn Prover)> =
-                    subjects.iter().flat_map(|subject| provers.iter().map(move |prover| (subject, *prover))).collect();
-                let run = |(subject, prover): &(&Subject, &dyn Prover)| {
-                    let cell = timed(&subject.script, *prover, limit, interrupt)?;
-                    Some(told(&subject.name, *prover, cell))
-                };
-                let cells: Vec<Option<Cell>> = pool.install(|| pairs.par_iter().map(run).collect());
-                cells.chunks(provers.len().max(1)).map(|cells| cells.iter().cloned().collect()).collect()
+        let row = |subject: &Subject| {
+            let told = |run: Run, prover: &dyn Prover| {
+                on_run(&subject.name, prover.name(), &run.summary());
+                run
+            };
+            let runs: Vec<Run> = match measure {
+                Measure::Time => provers
+                    .par_iter()
+                    .map(|&prover| Some(told(timed(&subject.script, prover, limit, interrupt)?, prover)))
+                    .collect::<Option<_>>()?,
+                // Who is wrong is said of all answers together.
+                Measure::Answers => judged::runs(subject, Judge { provers, limit, interrupt })?
+                    .into_iter()
+                    .zip(provers)
+                    .map(|(run, prover)| told(run, *prover))
+                    .collect(),
+            };
+            let mut row = Row::of(&subject.name, &runs, provers, measure);
+            if row
+                .contradiction
+                .take_if(|_| measure == Measure::Time && has_option_of_meaning(&subject.script))
+                .is_some()
+            {
+                crate::note::once(&format!(
+                    "{}: an option changes what it means, so different answers are no contradiction",
+                    subject.name
+                ));
             }
-            // Who is wrong is said of all answers together.
-            Measure::Answers => {
-                let run = |subject: &Subject| {
-                    let cells = judged::cells(subject, provers, limit, interrupt)?;
-                    Some(
-                        cells
-                            .into_iter()
-                            .zip(provers)
-                            .map(|(cell, prover)| told(&subject.name, *prover, cell))
-                            .collect(),
-                    )
-                };
-                pool.install(|| subjects.par_iter().map(run).collect())
-            }
+            Some(row)
         };
+        let rows: Vec<Row> = pool.install(|| subjects.par_iter().filter_map(row).collect());
         let solvers: Vec<String> = provers.iter().map(|prover| prover.name().to_owned()).collect();
-        let rows: Vec<Row> = rows
-            .into_iter()
-            .zip(subjects)
-            .filter_map(|(cells, subject)| Some(Row::of(&subject.name, cells?, &solvers, measure)))
-            .collect();
         let internal_errors = rows.iter().flat_map(|row| &row.cells).filter(|cell| cell.is_internal_error()).count();
         let unfinished = subjects.len() - rows.len();
         let limit_seconds = limit.as_secs_f64();
@@ -233,56 +235,33 @@ impl Matrix {
 }
 
 /// How long a solver takes for a script; `None` after an interrupt.
-fn timed(script: &Script, prover: &dyn Prover, limit: Duration, interrupt: &Interrupt) -> Option<Cell> {
+fn timed(script: &Script, prover: &dyn Prover, limit: Duration, interrupt: &Interrupt) -> Option<Run> {
     let question = Question { script, seed: None, limit, check_model: false };
-    match isolated(|| prover.ask(&question, interrupt)) {
-        Ok(Ok(asked)) => Some(Cell::of(&asked.timed, limit)),
+    let reply = or_cell(|| prover.ask(&question, interrupt))?;
+    Some(reply.map_or_else(Run::from, |reply| Run::of(&reply.timed, reply.answers(script), limit)))
+}
+
+/// The result of runs, or the cell that says why there is none; `None` after an interrupt.
+fn or_cell<T>(runs: impl FnOnce() -> Result<T, OracleError>) -> Option<Result<T, Cell>> {
+    match isolated(runs) {
         Ok(Err(OracleError::Interrupted)) => None,
-        Ok(Err(error)) => Some(Cell::failed(error.to_string())),
-        Err(message) => Some(Cell::internal(message)),
+        Ok(result) => Some(result.map_err(|error| Cell::failed(error.to_string()))),
+        Err(message) => Some(Err(Cell::internal(message))),
     }
 }
 
-impl Row {
-    fn of(instance: &str, cells: Vec<Cell>, solvers: &[String], measure: Measure) -> Row {
-        // Where it is decided who is wrong, nobody else contradicts anybody.
-        let counts = |cell: &Cell| measure == Measure::Time || cell.verdict == Verdict::Answers;
-        let solved = |word: &str| cells.iter().position(|cell| cell.result == word && counts(cell));
-        let contradiction = solved(Answer::Sat.name()).zip(solved(Answer::Unsat.name()));
-        // Of two that contradict each other, one is wrong.
-        let is_doubtful =
-            |cell: &Cell| measure == Measure::Answers && contradiction.is_some() && cell.verdict == Verdict::Answers;
-        let is =
-            |index: usize, bad: bool| cells[index].verdict.is_bad(measure) == Some(bad) && !is_doubtful(&cells[index]);
-        let bad = (0..cells.len()).find(|&index| is(index, true));
-        let good_after = |bad: usize| {
-            (bad..cells.len()).find(|&index| is(index, false) && family(&solvers[index]) == family(&solvers[bad]))
-        };
-        let named = |index: usize| solvers[index].clone();
-        let regressed_on = regression(solvers, is).map(named);
-        Row {
-            instance: instance.to_owned(),
-            first_bad: bad.map(named),
-            first_good: bad.and_then(good_after).map(named),
-            regressed: regressed_on.is_some(),
-            regressed_on,
-            contradiction: contradiction.map(|(one, other)| (named(one), named(other))),
-            cells,
-        }
-    }
-}
-
-/// The first solver that is bad where an earlier one of the same name is good. That one solver is bad where another is
-/// good is no regression.
-fn regression(solvers: &[String], is: impl Fn(usize, bool) -> bool) -> Option<usize> {
-    (0..solvers.len()).find(|&late| {
-        is(late, true) && (0..late).any(|early| is(early, false) && family(&solvers[early]) == family(&solvers[late]))
-    })
-}
-
-/// What versions and configurations of one solver have in common: its name.
+/// What versions and configurations of one solver have in common, as far as a label tells: its name, or that of its file.
 pub(crate) fn family(solver: &str) -> &str {
-    solver.split(['@', ' ']).next().unwrap_or_default()
+    let name = solver.rsplit_once(" like=").map_or(solver, |(_, known)| known);
+    name.split('@')
+        .next()
+        .unwrap_or_default()
+        .rsplit('/')
+        .next()
+        .unwrap_or_default()
+        .split(' ')
+        .next()
+        .unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -305,7 +284,7 @@ mod tests {
             };
             cell(result, 0.5, verdict)
         });
-        Row::of("a", cells.collect(), &solvers, Measure::Time)
+        Row::of_cells("a", cells.collect(), &solvers, Measure::Time)
     }
 
     #[test]
@@ -325,10 +304,10 @@ mod tests {
         use Verdict::{Answers, Slow};
         let cells = |verdicts: [Verdict; 4]| verdicts.map(|verdict| cell("sat", 0.5, verdict)).to_vec();
         let solvers = ["cvc4@1.6", "z3str3@4.8.10", "z3@4.8.10", "z3@5.4.1"].map(str::to_owned);
-        let apart = Row::of("a", cells([Answers, Slow, Slow, Answers]), &solvers, Measure::Time);
+        let apart = Row::of_cells("a", cells([Answers, Slow, Slow, Answers]), &solvers, Measure::Time);
         assert_eq!((apart.first_bad.as_deref(), apart.regressed_on), (Some("z3str3@4.8.10"), None));
         assert_eq!(apart.first_good, None, "nor does another solver fix it");
-        let later = Row::of("a", cells([Answers, Slow, Answers, Slow]), &solvers, Measure::Time);
+        let later = Row::of_cells("a", cells([Answers, Slow, Answers, Slow]), &solvers, Measure::Time);
         assert_eq!((later.regressed, later.regressed_on.as_deref()), (true, Some("z3@5.4.1")));
     }
 

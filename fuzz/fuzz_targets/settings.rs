@@ -9,8 +9,8 @@ use mulstringfuzz::report::study::Run;
 use mulstringfuzz::solver::profile::{Profile, Profiles, SolverSpec};
 use mulstringfuzz_fuzz::{file, folder};
 
-fuzz_target!(|text: &str| {
-    let path = file("file.toml", text.as_bytes());
+fuzz_target!(|bytes: &[u8]| {
+    let path = file("file.toml", bytes);
     if let Ok(profiles) = Profiles::with_file(Some(&path)) {
         for profile in profiles.iter() {
             let toml = toml::to_string(profile).expect("writable");
@@ -28,7 +28,7 @@ fuzz_target!(|text: &str| {
         assert_eq!(again, config, "{}", folder().display());
     }
     file("config.toml", b"");
-    file("screening.toml", text.as_bytes());
+    file("screening.toml", bytes);
     drop(Run::read(folder(), String::new()));
     if let Ok(spec) = Spec::read(&path) {
         for scale in spec.scale.keys() {

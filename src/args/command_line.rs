@@ -1,11 +1,13 @@
 //! The whole command line: [`Cli`] as it was released, and the options that came later.
 
-use clap::{Arg, ArgMatches, Command, CommandFactory, FromArgMatches};
+use clap::{Arg, ArgMatches, Args, Command, CommandFactory, FromArgMatches};
 
 use super::{Cli, Verb};
 use crate::cmd::fuzz::{self, Added};
 use crate::cmd::output::StandardOutput;
+use crate::cmd::reduce;
 use crate::exit::Status;
+use crate::job::reduce::GoodVersion;
 use crate::solver::executor::Choice;
 use crate::solver::process::Interrupt;
 
@@ -21,6 +23,7 @@ pub struct CommandLine {
     pub cli: Cli,
     executor: Choice,
     of_fuzz: Added,
+    of_reduce: GoodVersion,
 }
 
 impl CommandLine {
@@ -38,7 +41,11 @@ impl CommandLine {
                 "How solvers screen scripts. Confirmations and findings always come from a new process [default: auto]",
             );
         Cli::command().mut_subcommands(|verb| {
-            let verb = if verb.get_name() == "fuzz" { Added::augment(verb) } else { verb };
+            let verb = match verb.get_name() {
+                "fuzz" => Added::augment(verb),
+                "reduce" => GoodVersion::augment_args(verb),
+                _ => verb,
+            };
             if SCREENING.contains(&verb.get_name()) { verb.arg(executor.clone()) } else { verb }
         })
     }
@@ -53,6 +60,11 @@ impl CommandLine {
         Ok(CommandLine {
             cli: Cli::from_arg_matches(&matches)?,
             executor: matches.subcommand().and_then(executor).unwrap_or_default(),
+            of_reduce: matches
+                .subcommand_matches("reduce")
+                .map(GoodVersion::from_arg_matches)
+                .transpose()?
+                .unwrap_or_default(),
             of_fuzz: matches.subcommand_matches("fuzz").map(Added::of).unwrap_or_default(),
         })
     }
@@ -65,6 +77,7 @@ impl CommandLine {
         self.executor.apply();
         match &self.cli.verb {
             Verb::Fuzz(args) => fuzz::run_with((args, &self.of_fuzz), interrupt, output),
+            Verb::Reduce(args) => reduce::run_with(args, &self.of_reduce, interrupt, output),
             verb => verb.run(self.cli.verbose, interrupt, output),
         }
     }

@@ -7,10 +7,10 @@ use super::{Campaign, CampaignError, Source, StopReason};
 use crate::defects::{self, Examine, Plan, Searched, Stage, Step, Store, Told, advance, import, is_pending, views};
 use crate::smtlib::printer::assertions_in_brief;
 
-/// The most that a run goes past its budget of wall time.
-const LONGEST_GRACE: Duration = Duration::from_secs(40);
+/// The most that a run goes past its budget of wall time. Users are promised 5 s, which leaves time to start and to write.
+const LONGEST_GRACE: Duration = Duration::from_secs(3);
 
-/// How far past its budget of wall time a run may go, with all that comes after the search: half of it, and 40 s at most.
+/// How far past its budget of wall time a run may go, with all that comes after the search: half of it, and 3 s at most.
 pub fn grace(budget: Duration) -> Duration {
     LONGEST_GRACE.min(budget / 2)
 }
@@ -148,7 +148,7 @@ mod tests {
 
     #[test]
     fn a_run_ends_within_a_minute_of_its_budget() {
-        assert_eq!(grace(Duration::from_secs(20)), Duration::from_secs(10));
+        assert_eq!(grace(Duration::from_secs(2)), Duration::from_secs(1));
         assert_eq!(grace(Duration::from_hours(8)), LONGEST_GRACE);
         assert!(LONGEST_GRACE < Duration::from_mins(1));
     }

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use crate::console::progress;
 use crate::shell::quote;
+use crate::solver::profile::SolverSpec;
 
 /// The most files that are named.
 const MOST_FILES: usize = 6;
@@ -30,6 +31,14 @@ impl Next {
     /// With an option, once for each value.
     pub(super) fn with(self, option: &str, values: impl IntoIterator<Item = impl Display>) -> Self {
         Next(values.into_iter().fold(self.0, |line, value| format!("{line} {option} {}", quote(&value.to_string()))))
+    }
+
+    /// With the two solvers of a comparison, from old to new as `matrix` wants them.
+    pub(super) fn with_solvers(self, target: &SolverSpec, reference: &SolverSpec) -> Self {
+        let is_newer = target.is_path()
+            || (target.name == reference.name
+                && (target.version.is_none() || (reference.version.is_some() && target.version > reference.version)));
+        self.with("--solver", if is_newer { [reference, target] } else { [target, reference] })
     }
 
     /// Prints it, with the file of profiles that its solvers may need.

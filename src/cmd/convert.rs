@@ -6,8 +6,9 @@ use std::path::{Path, PathBuf};
 use anyhow::Context as _;
 
 use super::closing::close_scripts;
+use crate::evaluate::written::with_old_regexes;
 use crate::job::destination::{for_each_script, write_one};
-use crate::job::input::{load_theories, read};
+use crate::job::input::{load_theories, read, warn_of_escapes};
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::parser::{ParseOptions, parse_lenient};
 use crate::smtlib::printer::{PrintOptions, print};
@@ -53,7 +54,12 @@ pub fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
 
 fn convert(args: &Args, file: &Path, out: Option<&Path>, output: &mut dyn Write) -> anyhow::Result<()> {
     let name = file.display().to_string();
-    let script = parse_lenient(&read(file)?, &name, &ParseOptions { dialect: args.from })?;
+    let text = read(file)?;
+    let script = parse_lenient(&text, &name, &ParseOptions { dialect: args.from })?;
+    if args.from.is_none() {
+        warn_of_escapes(file, &text, "--from");
+    }
+    let script = with_old_regexes(&script, false).filter(|_| args.dialect != Dialect::SmtLib26).unwrap_or(script);
     let printed = print(&script, args.dialect, &PrintOptions::default()).with_context(|| name)?;
     match out {
         Some(out) => Ok(write_one(out, &printed)?),

@@ -69,7 +69,7 @@ pub struct FuzzArgs {
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
     pub profiles: Option<PathBuf>,
     /// Stop after this wall time, such as 10m or 24h. It covers search, confirmation, triage and hunt. A run may
-    /// overrun it by half, but by no more than 40 s [default: until Ctrl-C]
+    /// overrun it by 5 s [default: until Ctrl-C]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
     pub budget: Option<Duration>,
     /// Stop once the solver runs that the variant needs have used this CPU time, however busy the machine is

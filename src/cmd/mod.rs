@@ -30,8 +30,8 @@ use tracing_subscriber::fmt::layer;
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
 
+use crate::note::{NOTE, WARNING};
 use crate::record::{Journal, TOLD};
-use crate::solver::executor::NOTE;
 
 /// Lets the library's log through to standard error, warnings and with each `-v` one level more; and to the journal of
 /// a run, while there is one.
@@ -45,11 +45,12 @@ pub fn log_to_stderr(verbose: u8) {
     // A message that cannot be written is lost: the library would report that on standard error, and panic if it fails.
     let console = layer().with_target(false).without_time().with_writer(std::io::stderr).log_internal_errors(false);
     let journal = layer().json().with_writer(|| Journal).log_internal_errors(false);
-    let untold = filter_fn(move |event| ![TOLD, NOTE].contains(&event.target()) && *event.level() <= level);
+    let untold = filter_fn(move |event| ![TOLD, NOTE, WARNING].contains(&event.target()) && *event.level() <= level);
     let untold = untold.with_max_level_hint(level);
     let notes = layer().with_target(false).with_level(false).without_time().with_writer(std::io::stderr);
     let is_note =
-        filter_fn(|event| event.target() == NOTE && !crate::console::is_quiet()).with_max_level_hint(LevelFilter::INFO);
+        filter_fn(|event| event.target() == WARNING || (event.target() == NOTE && !crate::console::is_quiet()))
+            .with_max_level_hint(LevelFilter::INFO);
     let notes = notes.log_internal_errors(false).with_filter(is_note);
     let (console, journal) = (console.with_filter(untold), journal.with_filter(level.max(LevelFilter::INFO)));
     tracing_subscriber::registry().with(console).with(notes).with(journal).init();

@@ -10,7 +10,7 @@ use crate::config::parse_duration;
 use crate::console::say;
 use crate::exit::Status;
 pub use crate::job::reduce::Keep;
-use crate::job::reduce::{self as job, ReduceRequest};
+use crate::job::reduce::{self as job, GoodVersion, ReduceRequest};
 use crate::number::positive;
 use crate::reduce::strategy::Strategy;
 use crate::smtlib::dialect::Dialect;
@@ -153,7 +153,16 @@ impl ReduceArgs {
 /// # Errors
 /// A file that cannot be read or lacks the property, a solver that is missing, a result that cannot be written.
 pub fn run(args: &ReduceArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
-    let reduced = job::run(&args.request(), interrupt)?;
+    run_with(args, &GoodVersion::default(), interrupt, output)
+}
+
+pub(crate) fn run_with(
+    args: &ReduceArgs,
+    good: &GoodVersion,
+    interrupt: &Interrupt,
+    output: &mut dyn Write,
+) -> anyhow::Result<Status> {
+    let reduced = job::run_with(&args.request(), good, interrupt)?;
     output.write_all(reduced.text.as_bytes())?;
     if args.json {
         writeln!(output, "{}", reduced.json()?)?;
@@ -161,7 +170,9 @@ pub fn run(args: &ReduceArgs, interrupt: &Interrupt, output: &mut dyn Write) -> 
     say!("{}", reduced.words());
     if let Some(out) = args.out.as_ref().filter(|_| !reduced.is_interrupted()) {
         see([out.clone()]);
-        Next::on("matrix", out).with("--solver", [&args.target, &args.reference]).tell(args.profiles.as_deref());
+        Next::on("matrix", out)
+            .with_solvers(&args.target, args.trusted.first().unwrap_or(&args.reference))
+            .tell(args.profiles.as_deref());
     }
     Ok(if reduced.is_interrupted() { Status::Interrupted } else { Status::Done })
 }

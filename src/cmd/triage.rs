@@ -117,7 +117,7 @@ pub fn run(args: &TriageArgs, interrupt: &Interrupt, output: &mut dyn Write) -> 
     see(job::pages(&triage, &args.out));
     if !triage.defects.is_empty() {
         Next::on("matrix --limit 1m", &args.out)
-            .with("--solver", [&request.target, &request.reference])
+            .with_solvers(&request.target, &request.reference)
             .tell(args.profiles.as_deref());
     }
     Ok(match () {

@@ -13,7 +13,7 @@ const UNITS: [(&str, u64); 5] = [("d", 86_400_000), ("h", 3_600_000), ("m", 60_0
 /// The longest duration in milliseconds, some 270 years: sums and multiples of durations must not overflow.
 const LONGEST: f64 = 1e5 * 86_400_000.0;
 
-/// Reads `5s`, `1.5s`, `10m`, `1h30m`, `500ms`, `2d`. A number without a unit is refused: it would be a guess.
+/// Reads `5s`, `1.5s`, `10m`, `1h30m`, `500ms`, `2d`, `5min`, `1 h`. A number without a unit is refused: it would be a guess.
 ///
 /// # Errors
 /// [`DurationError`] holds the text.
@@ -27,11 +27,21 @@ pub fn parse_duration(text: &str) -> Result<Duration, DurationError> {
     while !rest.is_empty() {
         let digits = rest.find(|c: char| !c.is_ascii_digit() && c != '.').ok_or_else(bad)?;
         let (number, after) = rest.split_at(digits);
+        let after = after.trim_start();
         let letters = after.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(after.len());
         let (unit, after) = after.split_at(letters);
+        let unit = unit.to_ascii_lowercase();
+        let unit = match unit.strip_suffix('s').unwrap_or(&unit) {
+            "day" => "d",
+            "hr" | "hour" => "h",
+            "min" | "minute" => "m",
+            "sec" | "second" => "s",
+            "msec" | "millisecond" => "ms",
+            _ => &unit,
+        };
         let (_, factor) = UNITS.into_iter().find(|(name, _)| *name == unit).ok_or_else(bad)?;
         milliseconds += number.parse::<f64>().map_err(|_| bad())? * factor as f64;
-        rest = after;
+        rest = after.trim_start();
     }
     if milliseconds > LONGEST {
         return Err(bad());
@@ -106,12 +116,19 @@ mod tests {
 
     #[test]
     fn reads_what_people_write() {
-        for (text, seconds) in
-            [("5s", 5.0), ("10m", 600.0), ("1h30m", 5400.0), ("500ms", 0.5), ("1.5s", 1.5), ("2d", 172_800.0)]
-        {
+        for (text, seconds) in [
+            ("5s", 5.0),
+            ("5min", 300.0),
+            ("1 h 2 Minutes", 3720.0),
+            ("10m", 600.0),
+            ("1h30m", 5400.0),
+            ("500ms", 0.5),
+            ("1.5s", 1.5),
+            ("2d", 172_800.0),
+        ] {
             assert_eq!(parse_duration(text).map(|duration| duration.as_secs_f64()), Ok(seconds), "{text}");
         }
-        for text in ["", "5", "s", "5 s", "5x", "-5s", "5s5", "1..2s", "9999999999d"] {
+        for text in ["", "5", "s", "5 5s", "5x", "-5s", "5s5", "1..2s", "9999999999d"] {
             assert_eq!(parse_duration(text), Err(DurationError(text.into())), "{text}");
         }
     }

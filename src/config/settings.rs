@@ -130,7 +130,7 @@ impl Settings {
     /// [`ConfigError::Read`] and [`ConfigError::Parse`].
     pub fn read(path: &Path) -> Result<Self, ConfigError> {
         let text =
-            std::fs::read_to_string(path).map_err(|source| ConfigError::Read { path: path.to_owned(), source })?;
+            crate::text::read_settings(path).map_err(|source| ConfigError::Read { path: path.to_owned(), source })?;
         let mut settings: Settings = toml::from_str(&text)
             .map_err(|source| ConfigError::Parse { path: path.to_owned(), source: Box::new(source) })?;
         settings.relative_to(path.parent().unwrap_or(Path::new("")));

@@ -41,6 +41,9 @@ pub(crate) struct Setting {
     /// The target's.
     pub(crate) dialect: Dialect,
     pub(crate) family: String,
+    /// Whether the reference is another version or build of the target.
+    #[serde(default)]
+    pub(crate) has_versions: bool,
     pub(crate) machine: Machine,
 }
 
@@ -55,7 +58,14 @@ impl Setting {
             known: config.known.clone(),
         };
         let dialect = config.resolved.as_ref().map_or(Dialect::SmtLib26, |resolved| resolved.target_dialect);
-        Setting { conditions, builds: None, dialect, family: String::new(), machine: Machine::this() }
+        Setting {
+            conditions,
+            builds: None,
+            dialect,
+            family: String::new(),
+            has_versions: false,
+            machine: Machine::this(),
+        }
     }
 
     /// Whether the solvers are the same builds, as far as both say.

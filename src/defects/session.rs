@@ -21,13 +21,13 @@ use crate::matrix::{Matrix, Measure, Subject};
 use crate::oracle::OracleError;
 use crate::oracle::evidence::DefectReport;
 use crate::oracle::machine::Machine;
-use crate::oracle::performance::{ConfirmSettings, Confirmation, Confirmed, Verdict};
+use crate::oracle::performance::{ConfirmSettings, Confirmation, Confirmed, RunRow, Verdict};
 use crate::oracle::prover::{InstalledProver, Prover, Question};
 use crate::oracle::references::{Reference, References, as_read};
 use crate::reduce::property::Slow;
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::script::Script;
-use crate::solver::installed::Solver;
+use crate::solver::installed::{SAFE_MODE, Solver};
 use crate::solver::process::Interrupt;
 use crate::solver::profile::Source;
 use crate::triage::core::Cores;
@@ -101,6 +101,7 @@ impl Session {
             builds: Some(format!("{}, {}", build(&target), build(&reference))),
             dialect: target.profile.dialect,
             family: target.profile.family().to_owned(),
+            has_versions: are_versions(&target, &reference),
             machine: Machine::this(),
         };
         Ok(Session {
@@ -264,8 +265,24 @@ impl Examine for Session {
         } else {
             (self.first_limits(), self.short_limit())
         };
-        Confirmation { target: &self.target, reference, verifiers: &verifiers, settings, pool: &self.pool }
-            .confirm_with((script, seed_limit), runs.0, runs.1, interrupt)
+        let confirm = |target: &dyn Prover, is_safe: bool| {
+            let is_of_mode = |run: &&RunRow| run.solver != target.name() || run.command.contains(SAFE_MODE) == is_safe;
+            let known: Vec<RunRow> = runs.0.iter().filter(is_of_mode).cloned().collect();
+            Confirmation { target, reference, verifiers: &verifiers, settings, pool: &self.pool }.confirm_with(
+                (script, seed_limit),
+                &known,
+                runs.1,
+                interrupt,
+            )
+        };
+        // The target as the user runs it comes first: safe mode alone may be what makes a script slow.
+        match (confirm(&self.target, false)?, self.target.in_safe_mode()) {
+            (Verdict::Confirmed(usual), Some(safe)) => Ok(match confirm(safe.as_ref(), true)? {
+                Verdict::Confirmed(safe) if safe.failing == usual.failing => Verdict::Confirmed(safe),
+                _ => Verdict::Confirmed(usual),
+            }),
+            (verdict, _) => Ok(verdict),
+        }
     }
 
     fn usual_runs(&self) -> Option<u32> {

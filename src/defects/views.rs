@@ -1,6 +1,7 @@
 //! What users read of a store. Every view has the same defects under the same numbers, and can be written again at any time.
 
 mod files;
+mod issues;
 mod list;
 mod run;
 

@@ -6,7 +6,7 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::smtlib::script::Script;
+use crate::smtlib::script::{Command, Script};
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{Head, TermId, Terms};
 
@@ -191,6 +191,12 @@ fn bound_names(head: Head, entry: Symbol) -> Vec<Symbol> {
         Head::Match => entry.as_str().split(['(', ')', ' ']).filter(|word| !word.is_empty()).map(Symbol::new).collect(),
         _ => vec![entry],
     }
+}
+
+/// The same with the bodies of definitions and with assumptions, each counted once.
+pub(crate) fn complexity_of_all_terms(script: &Script) -> u64 {
+    let mut costs = Costs::new(&script.terms);
+    script.commands.iter().flat_map(Command::terms).map(|root| costs.of_assertion(root)).fold(0, u64::saturating_add)
 }
 
 #[cfg(test)]

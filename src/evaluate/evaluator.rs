@@ -96,6 +96,14 @@ pub enum EvaluateError {
         /// What the last failure said.
         words: String,
     },
+    /// A solver refused a run that was to write a trace.
+    #[error("{solver} wrote no trace, because it refuses the script or the `trace` arguments of its profile: {words}")]
+    TraceRefused {
+        /// The solver.
+        solver: String,
+        /// What it said.
+        words: String,
+    },
     /// The pipe for a trace, or a copy of a descriptor, could not be had or read.
     #[error("the pipe to a solver failed")]
     Descriptor(#[source] io::Error),

@@ -133,7 +133,9 @@ impl Observe {
         texts: Option<&mut LineTexts>,
         interrupt: &Interrupt,
     ) -> Result<Option<Trace>, EvaluateError> {
-        Ok(self.watch(script, plain, None, self.trace, texts, interrupt)?.trace)
+        let Watched { answer, trace, .. } = self.watch(script, plain, None, self.trace, texts, interrupt)?;
+        check_trace(plain, &answer)?;
+        Ok(trace)
     }
 
     /// The counters of one run of the instrumented target on `script`, without a trace; `None` if there is no such
@@ -203,6 +205,9 @@ impl Observe {
             return Err(EvaluateError::Interrupted);
         }
         let trace = trace.map_err(EvaluateError::Descriptor)?;
+        if trace.as_ref().is_some_and(Trace::is_empty) {
+            check_trace(solver, &answer)?;
+        }
         let counters = counting.map(|counting| counting.counters(&run)).transpose()?.flatten();
         Ok(Watched { answer, counters, trace, cpu_seconds: run.cpu_seconds })
     }
@@ -216,4 +221,12 @@ fn trace_pipe() -> io::Result<(PipeReader, OwnedFd)> {
         tracing::debug!(%error, "the trace pipe keeps its default size");
     }
     Ok((reader, writer.into()))
+}
+
+/// The traces of refused runs would all be alike.
+fn check_trace(solver: &Solver, answer: &Answer) -> Result<(), EvaluateError> {
+    match answer {
+        Answer::Rejected(words) => Err(EvaluateError::TraceRefused { solver: solver.label(), words: words.clone() }),
+        _ => Ok(()),
+    }
 }

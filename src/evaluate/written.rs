@@ -1,11 +1,16 @@
 //! A script as one solver reads it: in its dialect, with its names of logics, and with nothing that it cannot decide.
 
+use crate::note;
+use crate::operator::seed::{change_terms, rewrite};
+use crate::smtlib::dialect::Dialect;
 use crate::smtlib::printer::{self, PrintOptions};
 use crate::smtlib::script::{Command, Script};
+use crate::smtlib::signature::table;
 use crate::smtlib::symbol::Symbol;
-use crate::smtlib::term::{Head, TermId};
+use crate::smtlib::term::{Head, Parts, TermId};
 use crate::solver::answer::Answer;
 use crate::solver::installed::Solver;
+use crate::solver::profile::Version;
 
 /// The families of a profile's rejected operators whose names are operators, whatever their arguments are.
 const FAMILIES: [&str; 2] = ["strings", "regexes"];
@@ -18,8 +23,12 @@ const FAMILIES: [&str; 2] = ["strings", "regexes"];
 pub fn text_for(script: &Script, solver: &Solver) -> Result<String, Answer> {
     let logics = solver.profile.logics.iter();
     let logic_names = logics.map(|(from, to)| (Symbol::new(from), Symbol::new(to))).collect();
-    printer::print(script, solver.profile.dialect, &PrintOptions { logic_names })
-        .map_err(|error| Answer::Unsupported(error.to_string()))
+    printer::print(
+        adapted(script, solver).as_ref().unwrap_or(script),
+        solver.profile.dialect,
+        &PrintOptions { logic_names },
+    )
+    .map_err(|error| Answer::Unsupported(error.to_string()))
 }
 
 /// The first operator of the script that the solver's profile says it cannot decide. Such a solver may run for long
@@ -50,4 +59,70 @@ fn roots(command: &Command) -> Vec<TermId> {
         Command::DefineRecursive(definitions) => definitions.iter().map(|each| each.body).collect(),
         _ => Vec::new(),
     }
+}
+
+/// The script as `solver` is given it; `None` if that is the script itself.
+pub(crate) fn adapted(script: &Script, solver: &Solver) -> Option<Script> {
+    let known = with_known_commands(script, solver);
+    if solver.profile.dialect == Dialect::SmtLib26 {
+        return known;
+    }
+    let is_early_z3 =
+        solver.profile.family().starts_with("z3") && "4.8.8".parse().is_ok_and(|first: Version| solver.version < first);
+    with_old_regexes(known.as_ref().unwrap_or(script), is_early_z3).or(known)
+}
+
+/// The script for solvers before SMT-LIB 2.6; `None` if it needs no change. A `re.loop` with reversed bounds is the empty
+/// language, but CVC4 1.6 reads it as its lower bound. Z3 before 4.8.8 has another name for the complement.
+pub(crate) fn with_old_regexes(script: &Script, is_early_z3: bool) -> Option<Script> {
+    let is = |parts: Parts<'_>, name| matches!(parts.head, Head::Operator(op) if op.name() == name);
+    let is_reversed = |parts: Parts<'_>| is(parts, "re.loop") && matches!(parts.words, [low, high] if low > high);
+    let is_renamed = |parts: Parts<'_>| is_early_z3 && is(parts, "re.comp");
+    (0..script.terms.len() as u32)
+        .map(|id| script.terms.parts(TermId(id)))
+        .find(|&it| is_reversed(it) || is_renamed(it))?;
+    let (mut old, none) = (script.clone(), table().canonical("re.none")?);
+    change_terms(&mut old, |terms, root| {
+        rewrite(terms, root, |terms, parts| match parts {
+            _ if is_reversed(parts) => terms.apply(none, &[], parts.sort),
+            _ if is_renamed(parts) => {
+                terms.intern(Parts { head: Head::Verbatim(Symbol::new("re.complement")), ..parts })
+            }
+            _ => terms.intern(parts),
+        })
+    });
+    Some(old)
+}
+
+/// The script without the options and tactics that `solver` does not know; `None` if it knows all.
+fn with_known_commands(script: &Script, solver: &Solver) -> Option<Script> {
+    // Some options are only refused once the solver has begun.
+    let late =
+        script.commands.iter().skip_while(|it| !matches!(it, Command::Assert(_) | Command::Push(_)) && !it.is_query());
+    let late: Vec<&Command> =
+        late.take_while(|it| !it.is_other("reset")).filter(|it| it.is_other("set-option")).collect();
+    let is_unknown = |command: &Command| {
+        let Command::Other(text) = command else { return false };
+        // We set this option ourselves, and ask again if it is refused.
+        let is_option = command.is_other("set-option") && !text.as_str().contains(":produce-models");
+        let begun =
+            if late.iter().any(|it| std::ptr::eq(*it, command)) { solver.profile.self_test.script() } else { "" };
+        if is_option && !solver.knows(&format!("{begun}{}", text.as_str())) {
+            note::once(&format!("{} does not take {}, and is asked without it", solver.label(), text.as_str()));
+            return true;
+        }
+        let lacks_tactics = command.has_tactic() && !solver.knows("(check-sat-using smt)");
+        if lacks_tactics {
+            note::once(&format!("{} has no check-sat-using, and is asked with check-sat", solver.label()));
+        }
+        lacks_tactics
+    };
+    let known = |command: &Command| {
+        if is_unknown(command) { command.has_tactic().then_some(Command::CheckSat) } else { Some(command.clone()) }
+    };
+    script
+        .commands
+        .iter()
+        .any(is_unknown)
+        .then(|| Script { commands: script.commands.iter().filter_map(known).collect(), terms: script.terms.clone() })
 }

@@ -66,7 +66,7 @@ pub(crate) struct Arm {
 impl Planted {
     /// The specification in a file; `None` if it has no plants.
     pub(crate) fn read(file: &Path) -> anyhow::Result<Option<Self>> {
-        let text = std::fs::read_to_string(file).unwrap_or_default();
+        let text = crate::text::read_settings(file).unwrap_or_default();
         let has_plants = text.parse::<toml::Table>().is_ok_and(|table| table.contains_key("plants"));
         has_plants.then(|| toml::from_str(&text)).transpose().with_context(|| format!("cannot read {}", file.display()))
     }

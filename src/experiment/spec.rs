@@ -91,8 +91,8 @@ impl Spec {
     /// # Errors
     /// [`ExperimentError::Read`]; [`ExperimentError::Parse`] with line and column; [`ExperimentError::Spec`].
     pub fn read(path: &Path) -> Result<Self, ExperimentError> {
-        let text =
-            std::fs::read_to_string(path).map_err(|source| ExperimentError::Read { path: path.to_owned(), source })?;
+        let text = crate::text::read_settings(path)
+            .map_err(|source| ExperimentError::Read { path: path.to_owned(), source })?;
         let mut spec: Spec = toml::from_str(&text)
             .map_err(|source| ExperimentError::Parse { path: path.to_owned(), source: Box::new(source) })?;
         // Absolute: a run's directory is elsewhere, and so may be the process that goes on with it.

@@ -1,20 +1,16 @@
 //! What all solvers say of one instance, and who is wrong about it.
 //!
-//! A script's own options and tactics may be what makes a solver give up or go wrong, and solvers that refuse them are
-//! asked another script than those that take them. So nobody but a crash is judged by such a script: all are asked once
-//! more without its options, and what is found then is reported, with the script without them.
-
-use std::time::Duration;
+//! A finding on a script with options or tactics of its own is reported without them if it does not need them. If it does, a
+//! crash always counts, a wrong answer only on the user's unchanged script, and an `unknown` never.
 
 use super::source::Case;
 use super::{Found, Screening};
 use crate::oracle::OracleError;
-use crate::oracle::correctness::{Finding, Kind, Truth, judge};
+use crate::oracle::correctness::{Finding, Kind, judge};
+use crate::oracle::each_query::{Accusation, Judge};
 use crate::oracle::model::without_own_options;
-use crate::oracle::prover::Prover;
 use crate::oracle::testimony::Testimony;
 use crate::solver::answer::Answer;
-use crate::solver::process::Interrupt;
 
 /// One of so many instances is screened by new processes: only they show a crash while a solver frees its memory.
 const PROCESS_ONE_IN: u32 = 32;
@@ -32,23 +28,14 @@ pub(super) struct Heard {
     pub(super) seconds: f64,
 }
 
-/// Who is asked, and for how long.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Hearing<'a> {
-    pub(super) provers: &'a [&'a dyn Prover],
-    /// CPU time of each run.
-    pub(super) limit: Duration,
-    pub(super) interrupt: &'a Interrupt,
-}
-
-impl Hearing<'_> {
+impl Judge<'_> {
     /// What all say of a case. If anybody seems wrong in the screening, only new processes under the whole limit count.
     ///
     /// # Errors
     /// [`OracleError`] if a solver could not be run, or the user interrupted.
     pub(super) fn hear(self, case: &Case, screening: &Screening) -> Result<Heard, OracleError> {
         let ladder = match screening {
-            Screening::Off => return self.judged(case, self.testimonies(case)?),
+            Screening::Off => return self.judged(case, self.testimonies(&case.script)?),
             Screening::Servers => None,
             Screening::Ladder(ladder) => Some(ladder),
         };
@@ -72,54 +59,59 @@ impl Hearing<'_> {
             is_evidence &= served.is_none() && (limit == self.limit || testimony.seconds() < limit.as_secs_f64());
             testimonies.push(testimony);
         }
-        if is_evidence || findings(case, &testimonies).is_empty() {
+        if is_evidence {
             return self.judged(case, testimonies);
         }
-        let heard = self.judged(case, self.testimonies(case)?)?;
-        Ok(Heard { seconds: heard.seconds + testimonies.iter().map(Testimony::seconds).sum::<f64>(), ..heard })
+        let seconds: f64 = testimonies.iter().map(Testimony::seconds).sum();
+        if findings(case, &testimonies).is_empty() {
+            return Ok(Heard { testimonies, seconds, ..Heard::default() });
+        }
+        let heard = self.judged(case, self.testimonies(&case.script)?)?;
+        Ok(Heard { seconds: heard.seconds + seconds, ..heard })
     }
 
     fn judged(self, case: &Case, testimonies: Vec<Testimony>) -> Result<Heard, OracleError> {
-        let seconds: f64 = testimonies.iter().map(Testimony::seconds).sum();
-        let mut heard = Heard { testimonies, seconds, ..Heard::default() };
-        let (crashes, others): (Vec<Finding>, Vec<Finding>) =
-            findings(case, &heard.testimonies).into_iter().partition(|finding| finding.kind == Kind::Crash);
-        let Some(plain) = without_own_options(&case.script) else {
-            heard.keep(case, &heard.testimonies.clone(), crashes.into_iter().chain(others));
-            return Ok(heard);
+        let mut heard = Heard::default();
+        let found = self.found(case, &testimonies, &mut heard.seconds)?;
+        heard.testimonies = testimonies;
+        let Some(plain) = found.first().and_then(|_| without_own_options(&case.script)) else {
+            return Ok(Heard { found, ..heard });
         };
         let plain = case.with_script(plain);
-        // A crash is a defect whatever the options are.
-        for crash in crashes {
-            let is_of_plain = |each: &Testimony| each.form.plain && crash.solvers.contains(&each.solver);
-            let case = if heard.testimonies.iter().any(is_of_plain) { &plain } else { case };
-            heard.keep(case, &heard.testimonies.clone(), [crash]);
+        let persisting = self.found(&plain, &self.testimonies(&plain.script)?, &mut heard.seconds)?;
+        for found in found {
+            let Finding { kind, solvers, .. } = &found.finding;
+            let is_crash = *kind == Kind::Crash;
+            if persisting.iter().any(|it| {
+                if is_crash {
+                    it.key() == found.key()
+                } else {
+                    it.finding.solvers == *solvers && it.finding.kind.is_wrong() >= kind.is_wrong()
+                }
+            }) {
+                continue;
+            }
+            if is_crash || (case.tests_options && *kind != Kind::Incompleteness) {
+                heard.found.push(found);
+            } else {
+                heard.excused += 1;
+            }
         }
-        if others.is_empty() {
-            return Ok(heard);
-        }
-        let again = self.testimonies(&plain)?;
-        heard.seconds += again.iter().map(Testimony::seconds).sum::<f64>();
-        let known = |finding: &Finding| {
-            finding.kind == Kind::Crash && heard.found.iter().any(|each| each.finding.solvers == finding.solvers)
-        };
-        let persisting: Vec<Finding> = findings(&plain, &again).into_iter().filter(|finding| !known(finding)).collect();
-        let persists = |finding: &&Finding| persisting.iter().any(|each| each.solvers == finding.solvers);
-        heard.excused = others.iter().filter(|finding| !persists(finding)).count() as u64;
-        heard.keep(&plain, &again, persisting);
+        heard.found.extend(persisting);
         Ok(heard)
     }
 
-    fn testimonies(self, case: &Case) -> Result<Vec<Testimony>, OracleError> {
-        let ask = |prover: &&dyn Prover| Testimony::of(*prover, &case.script, self.limit, self.interrupt);
-        self.provers.iter().map(ask).collect()
-    }
-}
-
-impl Heard {
-    fn keep(&mut self, case: &Case, testimonies: &[Testimony], findings: impl IntoIterator<Item = Finding>) {
-        let found = |finding| Found { case: case.clone(), testimonies: testimonies.to_vec(), finding };
-        self.found.extend(findings.into_iter().map(found));
+    /// Who is wrong in these testimonies, crashes first. Their CPU seconds and those of further runs are added to `seconds`.
+    fn found(self, case: &Case, said: &[Testimony], seconds: &mut f64) -> Result<Vec<Found>, OracleError> {
+        let (mut accusations, further) =
+            if case.is_satisfied() { self.accusations(&case.script, case.truth(), said)? } else { (Vec::new(), 0.0) };
+        *seconds += further + said.iter().map(Testimony::seconds).sum::<f64>();
+        accusations.sort_by_key(|it| it.finding.kind != Kind::Crash);
+        let found = |Accusation { finding, alone, .. }| {
+            let (script, testimonies) = alone.unwrap_or_else(|| (case.script.clone(), said.to_vec()));
+            Found { case: case.with_script(script), testimonies, finding }
+        };
+        Ok(accusations.into_iter().map(found).collect())
     }
 }
 
@@ -128,7 +120,7 @@ pub(super) fn findings(case: &Case, testimonies: &[Testimony]) -> Vec<Finding> {
     if !case.is_satisfied() {
         return Vec::new();
     }
-    let truth = if case.assignment.is_some() { Truth::Satisfied } else { Truth::Unknown };
+
     let logic = case.script.logic();
-    judge(truth, logic.as_ref().map(|logic| logic.as_str()), testimonies)
+    judge(case.truth(), logic.as_ref().map(|logic| logic.as_str()), testimonies)
 }

@@ -5,12 +5,15 @@ use std::sync::Mutex;
 use std::time::Duration;
 
 use super::Found;
+use super::shown::Shown;
 use super::witness::Witness;
 use crate::oracle::OracleError;
 use crate::oracle::correctness::Kind;
-use crate::oracle::model::is_question;
+use crate::oracle::each_query::Judge;
+use crate::oracle::model::{asking_for_model, is_question};
 use crate::oracle::prover::{Prover, Question};
 use crate::oracle::testimony::{CrashOn, Testimony};
+use crate::oracle::worth::ModelVerdict;
 use crate::reduce::property::{Judgement, Prescreen, Property, Rigour};
 use crate::semantics::model;
 use crate::smtlib::script::Script;
@@ -37,6 +40,8 @@ pub struct KeptFinding<'a> {
     allowance: f64,
     spent: Mutex<f64>,
     prescreen: Prescreen,
+    /// The finding and all solvers, where only a judgement query by query shows it.
+    by_query: Option<(Found, Vec<&'a dyn Prover>)>,
 }
 
 /// A smaller instance is expected to be answered in five times the CPU time of the one that was found, and in a fifth of a
@@ -67,6 +72,7 @@ impl<'a> KeptFinding<'a> {
             allowance: left.map_or(f64::INFINITY, |left| left.as_secs_f64()).min(MOST_LIMITS * limit.as_secs_f64()),
             spent: Mutex::new(0.0),
             prescreen: Prescreen::default(),
+            by_query: None,
         };
         let opposing = |wanted: &str| {
             let other = found
@@ -75,7 +81,16 @@ impl<'a> KeptFinding<'a> {
                 .find(|each| each.solver != *name && !each.model_is_wrong() && each.timed.answer.name() == wanted)?;
             Some((by_name(&other.solver)?, other.timed.answer.clone()))
         };
+        let is_by_query = match kept.kind {
+            Kind::RefutationUnsoundness => {
+                found.case.assignment.is_none()
+                    && found.testimonies.iter().all(|it| it.verdict != ModelVerdict::Satisfies)
+            }
+            Kind::Disagreement => testimony.answers.len() > 1,
+            _ => false,
+        };
         match kept.kind {
+            _ if is_by_query => kept.by_query = Some((found.clone(), provers.to_vec())),
             Kind::RefutationUnsoundness => kept.witness = Some(found.witness(provers)?),
             Kind::SolutionUnsoundness => kept.opposed = Some(opposing("unsat")?),
             Kind::Disagreement => {
@@ -171,6 +186,12 @@ impl Property for KeptFinding<'_> {
         if !script.commands.iter().any(is_question) {
             return Ok(Judgement::Fails);
         }
+        if let Some((found, provers)) = &self.by_query {
+            let mut seconds = 0.0;
+            let shown = Shown::asked(found, script, Judge { provers, limit: self.limit, interrupt }, &mut seconds)?;
+            self.add(seconds);
+            return Ok(if shown.is_some_and(|it| !it.is_once()) { Judgement::Holds } else { Judgement::Fails });
+        }
         // The truth costs no run of a solver.
         if self.witness.as_ref().is_some_and(|witness| witness.carried_to(script).is_none()) {
             return Ok(Judgement::Fails);
@@ -196,6 +217,8 @@ impl Found {
         if let Some(assignment) = &self.case.assignment {
             return Witness::of(script, assignment);
         }
+        // Assumptions are no assertions, so a model of the latter proves nothing.
+        asking_for_model(script)?;
         self.testimonies.iter().find_map(|testimony| {
             let dialect = provers.iter().find(|prover| prover.name() == testimony.solver)?.dialect();
             let given = model::read(&testimony.model, "model", script, dialect).ok()?;

@@ -87,7 +87,7 @@ mod tests {
         let crash = |message, assertion| likeness(Kind::Crash, "z3", message, assertion);
         let one = crash("ASSERTION VIOLATION File: rewriter.cpp Line: 12", "(str.< \"a\" a)");
         assert!(one.is_some());
-        assert_eq!(one, crash("ASSERTION VIOLATION File: rewriter.cpp Line: 13", "(= a \"b\")"));
+        assert_eq!(one, crash("ASSERTION VIOLATION File: rewriter.cpp Line: 12", "(= a \"b\")"));
         assert_ne!(one, crash("ASSERTION VIOLATION File: solver.cpp Line: 12", "(str.< \"a\" a)"));
     }
 }

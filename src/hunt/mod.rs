@@ -16,6 +16,7 @@ mod refusals;
 pub mod report;
 mod screening;
 pub mod seeds;
+pub(crate) mod shown;
 pub mod size;
 pub mod source;
 mod step;

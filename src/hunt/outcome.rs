@@ -19,6 +19,8 @@ pub mod names {
     pub const CONFIG: &str = "hunt.toml";
     /// `NNN`, a folder for each defect.
     pub const FINDINGS: &str = "findings";
+    /// Reports on solvers that only verify answers in the hunt of a run.
+    pub(crate) const HELPERS: &str = "helpers";
     /// A defect's report.
     pub const REPORT: &str = "finding.md";
     /// The findings by kind, logic and number of options, as tables.

@@ -92,7 +92,11 @@ fn push_answers(page: &mut String, testimonies: &[Testimony]) {
     page.push_str("| solver | version | answers | model | CPU |\n| --- | --- | --- | --- | ---: |\n");
     for testimony in testimonies {
         let mut answers = if testimony.answers.len() > 1 {
-            testimony.answers.join(" ")
+            let end = &testimony.timed.answer;
+            let is_cut = !end.is_solved() && !matches!(end, Answer::Unknown(_));
+            testimony.answers.join(" ") + &if is_cut { format!(", then {}", end.name()) } else { String::new() }
+        } else if testimony.timed.answer.is_refusal() {
+            format!("{}: {}", testimony.timed.answer.name(), testimony.timed.answer.detail())
         } else {
             testimony.timed.answer.name().to_owned()
         };

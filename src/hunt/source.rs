@@ -7,8 +7,10 @@ use crate::operator::declarations::is_status;
 use crate::operator::storm::assignment::Assignments;
 use crate::operator::storm::{Bounds, Pools, has_fragments, instances_for, prepared};
 use crate::oracle::OracleError;
+use crate::oracle::correctness::Truth;
+use crate::oracle::model::as_judged;
 use crate::oracle::model::is_question;
-use crate::oracle::model::questions_only;
+use crate::oracle::queries::NO_QUERY;
 use crate::oracle::worth::{ModelVerdict, worth};
 use crate::random::{FuzzRng, chance, rng_for};
 use crate::semantics::evaluate::Limits;
@@ -32,23 +34,47 @@ pub struct Case {
     pub seconds: f64,
     /// Whether its assignment satisfies it, by our evaluator.
     satisfied: bool,
+    /// Whether the script's own options and tactics are part of the test.
+    pub(super) tests_options: bool,
 }
 
 impl Case {
     /// A script of which nothing is known.
     pub fn open(seed: String, number: u32, script: Script) -> Case {
-        Case { seed, number, script, assignment: None, status: None, seconds: 0.0, satisfied: true }
+        Case {
+            seed,
+            number,
+            script,
+            assignment: None,
+            status: None,
+            seconds: 0.0,
+            satisfied: true,
+            tests_options: false,
+        }
     }
 
     /// A script that an assignment satisfies; that is made sure of.
     pub fn satisfied(seed: String, number: u32, script: Script, assignment: Interpretation) -> Case {
         let satisfied = worth(&script, &assignment, Limits::SMALL) == ModelVerdict::Satisfies;
-        Case { seed, number, script, assignment: Some(assignment), status: None, seconds: 0.0, satisfied }
+        Case {
+            seed,
+            number,
+            script,
+            assignment: Some(assignment),
+            status: None,
+            seconds: 0.0,
+            satisfied,
+            tests_options: false,
+        }
     }
 
     /// The same case with a script of the same assertions.
     pub(super) fn with_script(&self, script: Script) -> Case {
         Case { script, ..self.clone() }
+    }
+
+    pub(super) fn truth(&self) -> Truth {
+        if self.assignment.is_some() { Truth::Satisfied } else { Truth::Unknown }
     }
 
     /// Whether its assignment satisfies it; `true` if it has none.
@@ -118,8 +144,10 @@ impl Source for Themselves<'_> {
             return Ok(None);
         }
         let script = self.seeds.read(seed)?;
-        let open = Case::open(self.seeds.name(seed), 1, questions_only(&script));
-        Ok(Some(vec![Case { status: status_of(&script), ..open }]))
+        let name = self.seeds.name(seed);
+        let judged = as_judged(&script).ok_or_else(|| Unusable::Unfit(format!("{name} {NO_QUERY}")))?;
+        let open = Case::open(name, 1, judged);
+        Ok(Some(vec![Case { status: status_of(&script), tests_options: true, ..open }]))
     }
 }
 

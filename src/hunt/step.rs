@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use rayon::prelude::*;
 
-use super::hearing::{Heard, Hearing};
+use super::hearing::Heard;
 use super::seeds::Unusable;
 use super::source::{Case, Source};
 use super::tally::{InternalError, Tally};
@@ -14,6 +14,7 @@ use super::together;
 use super::{Keeper, Plan, Screening, State};
 use crate::isolate::isolated;
 use crate::oracle::OracleError;
+use crate::oracle::each_query::Judge;
 use crate::oracle::prover::Prover;
 use crate::solver::process::Interrupt;
 
@@ -101,7 +102,7 @@ impl Step<'_> {
                 }
                 let drawn = plan.configurations.map(|all| all.of(case));
                 let drawn: Option<Vec<&dyn Prover>> = drawn.map(|it| it.into_iter().map(|at| provers[at]).collect());
-                let hearing = Hearing { provers: drawn.as_deref().unwrap_or(provers), limit: plan.limit, interrupt };
+                let hearing = Judge { provers: drawn.as_deref().unwrap_or(provers), limit: plan.limit, interrupt };
                 let result = isolated(|| hearing.hear(case, self.screening));
                 if let Ok(Ok(heard)) = &result {
                     queue.charge(heard.seconds);

@@ -191,7 +191,7 @@ fn nobody_is_accused_of_giving_up_as_the_script_itself_told_it_to() {
         assert_eq!((tally.instances, tally.excused), (1, 1));
         assert_eq!(tally.answers["obedient"].get("unknown"), Some(&1), "it was asked as the script is");
     }
-    // These are nobody's business from the start.
+    // Limits are part of the test, and excused. A theory that is switched off is switched on.
     for option in [":rlimit 10", ":smt.max_conflicts 1", ":tlimit 5", ":smt.string_solver none", ":smt.arith.solver 0"]
     {
         let seeds = bit_vectors(&format!("(set-option {option})\n"), "(check-sat)");
@@ -203,7 +203,7 @@ fn nobody_is_accused_of_giving_up_as_the_script_itself_told_it_to() {
             }
         });
         let (tally, found) = run(&Themselves::new(&seeds), &[&never], 10, 1);
-        assert_eq!((found.len(), tally.answers["never"].get("sat")), (0, Some(&1)), "{option}");
+        assert_eq!((found.len(), tally.excused), (0, u64::from(!option.contains("solver"))), "{option}");
     }
 }
 

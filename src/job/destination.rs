@@ -48,7 +48,10 @@ pub fn for_each_script(
     Destination::open(Some(out), files.len())?;
     let mut ended = Ok(());
     for file in &files {
-        let place = out.join(file.strip_prefix(input)?);
+        // What is written is not compressed, and must not replace the result of another file.
+        let plain = crate::text::uncompressed_name(file);
+        let is_taken = plain != *file && (plain.exists() || out.join(plain.strip_prefix(input)?).exists());
+        let place = out.join(if is_taken { file.with_added_extension("smt2") } else { plain }.strip_prefix(input)?);
         let folder = place.parent().unwrap_or(out);
         fs::create_dir_all(folder).map_err(|source| NotWritten { path: folder.to_owned(), source })?;
         match work(file, Some(&place)) {

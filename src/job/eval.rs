@@ -6,7 +6,9 @@ use std::path::{Path, PathBuf};
 use serde::Serialize;
 
 use crate::job::input::{load_theories, read};
+use crate::operator::declarations::assertion_indices;
 use crate::oracle::model_search;
+use crate::oracle::queries::{alone, in_force};
 use crate::semantics::evaluate::{Evaluator, Open, Outcome};
 use crate::semantics::evidence::{Evidence, evidence};
 use crate::semantics::model;
@@ -14,7 +16,9 @@ use crate::smtlib::dialect::Dialect;
 use crate::smtlib::lexer::{Lexer, TokenKind, line_and_column};
 use crate::smtlib::parser::{ParseOptions, detect, parse};
 use crate::smtlib::printer::print_term;
+use crate::smtlib::script::{Command, Script};
 use crate::smtlib::term::{TermId, Terms};
+use crate::solver::answer::Answer;
 
 /// What is asked of a script and a model.
 #[derive(Clone, Debug)]
@@ -36,6 +40,9 @@ pub struct EvalRequest {
 /// What JSON says of one assertion.
 #[derive(Debug, Serialize)]
 struct Evaluated {
+    /// The query whose model it is, from 1, if the script has several.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    query: Option<usize>,
     line: usize,
     column: usize,
     term: String,
@@ -81,17 +88,37 @@ pub fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
         args.model.display()
     );
     let dialect = args.dialect.unwrap_or_else(|| model::literal_dialect(&printed, &text));
-    let interpretation = model::read(&printed, &args.model.display().to_string(), &script, dialect)?;
-    let mut evaluator = Evaluator::new(&script, &interpretation);
-    let places = places_of_assertions(&text);
     let mut all = Vec::new();
-    for (assertion, (line, column)) in script.assertions().zip(places) {
-        let outcome = evaluator.value(assertion);
-        let atoms =
-            if args.json || args.evidence { evidence(&mut evaluator, assertion, MOST_ATOMS) } else { Vec::new() };
-        let evidence = atoms.into_iter().map(|atom| shown_atom(&script.terms, atom)).collect();
-        let (value, reason) = verdict(&outcome);
-        all.push(Evaluated { line, column, term: shown(&script.terms, assertion), value, reason, evidence });
+    for (query, printed) in models(&script, &printed) {
+        let single = query.map(|query| alone(&script, query));
+        let interpretation =
+            model::read(&printed, &args.model.display().to_string(), single.as_ref().unwrap_or(&script), dialect)?;
+        let holding = query.and_then(|query| script.queries().nth(query)).map(|end| in_force(&script, end));
+        let holds = |position: &usize| holding.as_ref().is_none_or(|all| all.binary_search(position).is_ok());
+        let commands =
+            script.commands.iter().zip(0..).filter(|(_, position)| holds(position)).map(|(it, _)| it.clone()).collect();
+        let part = Script { commands, terms: script.terms.clone() };
+        let mut evaluator = Evaluator::new(&part, &interpretation);
+        let places = assertion_indices(&script)
+            .into_iter()
+            .zip(places_of_assertions(&text))
+            .filter(|(position, _)| holds(position));
+        for (assertion, (_, (line, column))) in part.assertions().zip(places) {
+            let outcome = evaluator.value(assertion);
+            let atoms =
+                if args.json || args.evidence { evidence(&mut evaluator, assertion, MOST_ATOMS) } else { Vec::new() };
+            let evidence = atoms.into_iter().map(|atom| shown_atom(&script.terms, atom)).collect();
+            let (value, reason) = verdict(&outcome);
+            all.push(Evaluated {
+                query: query.map(|it| it + 1),
+                line,
+                column,
+                term: shown(&script.terms, assertion),
+                value,
+                reason,
+                evidence,
+            });
+        }
     }
     let mut report = Vec::new();
     if args.json {
@@ -99,6 +126,7 @@ pub fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
         writeln!(report)?;
     } else {
         for each in &all {
+            each.query.iter().try_for_each(|query| write!(report, "query {query}: "))?;
             write_lines(&mut report, &name, each)?;
         }
     }
@@ -196,4 +224,24 @@ fn places_of_assertions(text: &str) -> Vec<(usize, usize)> {
         }
     }
     places.into_iter().map(|offset| line_and_column(text, offset)).collect()
+}
+
+/// The models in a solver's output, each with its query if the script is incremental. Their lines keep their numbers.
+fn models(script: &Script, printed: &str) -> Vec<(Option<usize>, String)> {
+    let echoes = script.commands.iter().filter_map(|command| match command {
+        Command::Other(text) if command.is_other("echo") => text.as_str().split('"').nth(1),
+        _ => None,
+    });
+    let echoes: Vec<&str> = echoes.filter(|it| Answer::said(it).is_none()).collect();
+    let lines: Vec<&str> =
+        printed.lines().map(|line| if echoes.contains(&line.trim().trim_matches('"')) { "" } else { line }).collect();
+    let starts: Vec<usize> =
+        (0..lines.len()).filter(|&line| Answer::said(lines[line]).is_some()).chain([lines.len()]).collect();
+    let model = |(query, span): (usize, &[usize])| {
+        let text = "\n".repeat(span[0] + 1) + &lines[span[0] + 1..span[1]].join("\n");
+        (lines[span[0]].trim() == "sat" && holds_something(&text)).then_some((Some(query), text))
+    };
+    let each: Vec<_> = starts.windows(2).enumerate().filter_map(model).collect();
+    let is_paired = script.is_incremental() && starts.len() == script.queries().count() + 1 && !each.is_empty();
+    if is_paired { each } else { vec![(None, if echoes.is_empty() { printed.to_owned() } else { lines.join("\n") })] }
 }

@@ -16,11 +16,13 @@ use crate::console::say;
 use crate::coverage::{Archive, CoverageMap, CoverageTotals, Mode, reward};
 use crate::evaluate::individual::{Evaluated, Individual, IndividualId, Origin, Timed};
 use crate::evaluate::{Evaluator, Fusion, Instrumented, Observe, evaluate_batch, runtime};
-use crate::job::input::read_script;
+use crate::job::input::{read_script, with_query};
 use crate::job::instances::scripts_at;
 use crate::job::instrumented::{soft_limit, twin_or_reason};
+use crate::oracle::prover::{InstalledProver, Prover, Question};
 use crate::smtlib::canonical::canonical_hash;
 use crate::smtlib::script::Script;
+use crate::solver::answer::Answer;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
 use crate::solver::provision::{Cache, find, find_working, known_profiles};
@@ -71,13 +73,18 @@ struct Row {
     #[serde(skip_serializing_if = "str::is_empty")]
     reference_detail: String,
     reference_seconds: Option<f64>,
+    /// The answer to each query, if there are several.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    target_answers: Vec<&'static str>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    reference_answers: Vec<&'static str>,
     t_score: f64,
     coverage_score: Option<f64>,
     lines_covered: Option<usize>,
     complexity: u64,
     bytes: u64,
     trace_lines: Option<u64>,
-    /// The target's message, if it refuses the script.
+    /// The target's message, if it does not answer.
     #[serde(skip_serializing_if = "str::is_empty")]
     detail: String,
 }
@@ -166,7 +173,7 @@ fn read_all(args: &EvaluateRequest) -> (Vec<Input>, Vec<Option<Entry>>) {
             }
         };
         for file in files {
-            match read_script(&file) {
+            match read_script(&file).and_then(|(script, bytes)| Ok((with_query(&file, script)?, bytes))) {
                 Ok((script, bytes)) => {
                     inputs.push(Input { index: entries.len(), file, script, bytes });
                     entries.push(None);
@@ -193,6 +200,23 @@ fn evaluate(
             *entry = Some(Entry::Evaluated(Box::new(row_of(&input.file, input.bytes, &evaluated, evaluator))));
         }
     })?;
+    for input in inputs.iter().filter(|input| input.script.queries().nth(1).is_some()) {
+        if let Some(Some(Entry::Evaluated(row))) = entries.get_mut(input.index) {
+            // An evaluation keeps one answer for all queries.
+            let question = Question { script: &input.script, seed: None, limit: evaluator.limit, check_model: false };
+            for (solver, answers) in
+                [(&evaluator.target, &mut row.target_answers), (&evaluator.reference, &mut row.reference_answers)]
+            {
+                answers.extend(
+                    InstalledProver::new(solver.clone())
+                        .ask(&question, interrupt)?
+                        .answers(&input.script)
+                        .iter()
+                        .map(Answer::name),
+                );
+            }
+        }
+    }
     Ok(())
 }
 
@@ -257,13 +281,15 @@ fn row_of(file: &Path, bytes: u64, evaluated: &Evaluated, evaluator: &Evaluator)
         reference_result: observation.reference.answer.name(),
         reference_detail: observation.reference.answer.detail().to_owned(),
         reference_seconds: seconds_of(&observation.reference, evaluator.limit),
+        target_answers: Vec::new(),
+        reference_answers: Vec::new(),
         t_score: *t_score,
         coverage_score: map.and_then(score),
         lines_covered: observation.coverage.as_ref().map(|counts| counts.len()),
         complexity: *complexity,
         bytes,
         trace_lines: observation.trace.as_ref().map(|trace| trace.len()),
-        detail: if *valid { String::new() } else { observation.target.answer.detail().to_owned() },
+        detail: observation.target.answer.detail().to_owned(),
     }
 }
 

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use super::input::read_script;
+use super::input::{read_script, with_query};
 use crate::exit::NotWritten;
 use crate::explain::explainer::{Explainer, Limits, Observed};
 use crate::explain::{Explanation, FLAME_GRAPH, Location, Sampler};
@@ -83,7 +83,7 @@ impl Explained {
 
 /// As [`run`], with where the solver is stuck.
 pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow::Result<Explained> {
-    let (script, _) = read_script(&args.file)?;
+    let script = with_query(&args.file, read_script(&args.file)?.0)?;
     let relative = args.against.as_deref().map(read_script).transpose()?.map(|(script, _)| script);
     if let Some(folder) = &args.out {
         // What cannot be written must show now, not after a minute of runs.

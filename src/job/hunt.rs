@@ -12,7 +12,6 @@ mod solvers;
 mod store;
 mod strategy;
 mod watch;
-mod written;
 
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
@@ -108,6 +107,7 @@ impl Begun {
             bounds: args.storm.bounds(),
             seed: args.seed,
             before: before.clone(),
+            helpers: Vec::new(),
             deadline: left.and_then(|left| Instant::now().checked_add(left)),
         };
         let model_prover = args.models_from.as_ref().filter(|_| args.strategy == StrategyName::Storm);

@@ -8,9 +8,12 @@ use std::sync::OnceLock;
 use anyhow::Context as _;
 
 use crate::oracle::model::remove_printing;
-use crate::smtlib::parser::{ParseOptions, decode, parse};
+use crate::oracle::queries::NO_QUERY;
+use crate::smtlib::dialect::Dialect;
+use crate::smtlib::parser::{ParseOptions, detect, parse, parse_lenient};
 use crate::smtlib::script::Script;
 use crate::smtlib::signature::load_theory;
+use crate::text::{self, Syntax};
 
 /// Loads the user's theory files, before any script is read.
 pub(crate) fn load_theories(files: &[PathBuf]) -> anyhow::Result<()> {
@@ -58,8 +61,8 @@ fn all_of(mut reader: impl Read) -> io::Result<Vec<u8>> {
 
 /// The text of a file, or of standard input.
 pub(crate) fn read(file: &Path) -> anyhow::Result<String> {
-    let bytes = bytes(file).with_context(|| format!("cannot read {}", file.display()))?;
-    Ok(decode(bytes, &file.display().to_string())?)
+    let bytes = bytes(file).and_then(text::unpacked).with_context(|| format!("cannot read {}", file.display()))?;
+    Ok(text::cleaned(&bytes, &file.display().to_string(), Syntax::SmtLib)?)
 }
 
 /// Reads and sort-checks a script; also says how many bytes it has.
@@ -77,4 +80,26 @@ pub(crate) fn parsed(file: &Path, text: &str) -> anyhow::Result<Script> {
     // A solver that has no model to print would seem to refuse the script.
     remove_printing(&mut script);
     Ok(script)
+}
+
+/// Whether solvers of SMT-LIB 2.5 and 2.6 read the string literals of a script differently.
+pub(crate) fn depends_on_dialect(text: &str) -> bool {
+    let read = |dialect| parse_lenient(text, "", &ParseOptions { dialect: Some(dialect) }).ok();
+    text.contains('\\') && read(Dialect::SmtLib25).zip(read(Dialect::SmtLib26)).is_some_and(|(old, new)| old != new)
+}
+
+/// The script of a file, if it asks anything.
+pub(crate) fn with_query(file: &Path, script: Script) -> anyhow::Result<Script> {
+    anyhow::ensure!(script.queries().next().is_some(), "{} {NO_QUERY}", file.display());
+    Ok(script)
+}
+
+/// Warns if the dialect is a guess, and decides what the script means. `remedy` names a dialect.
+pub(crate) fn warn_of_escapes(file: &Path, text: &str, remedy: &str) {
+    if !text.contains(":smt-lib-version") && depends_on_dialect(text) {
+        let (file, dialect) = (file.display(), detect(text));
+        crate::note::warn_once(&format!(
+            "{file}: its string escapes have another meaning in each dialect. They are read as {dialect}; {remedy} names another"
+        ));
+    }
 }

@@ -8,8 +8,11 @@ use anyhow::Context;
 
 use super::input::is_standard_input;
 use crate::defects::views::WITNESSES;
-use crate::record::names::{PATTERN, REDUCED};
+use crate::note;
+use crate::number::counted;
+use crate::record::names::{CONFIG, PATTERN, REDUCED, STORE};
 use crate::record::{INSTANCE, version};
+use crate::text::uncompressed_name;
 
 /// A script's file, and what else is known of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,7 +37,7 @@ impl Instance {
 
     /// The instance that is a file among others; that of a hunt's finding may have its assignment beside it.
     fn alone(path: &Path) -> Instance {
-        let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
+        let name = uncompressed_name(path).file_stem().unwrap_or_default().to_string_lossy().into_owned();
         let is_of_finding = path.file_name().is_some_and(|name| name == INSTANCE || name == REDUCED);
         let assignment = Some(path.with_file_name(ASSIGNMENT)).filter(|beside| is_of_finding && beside.is_file());
         Instance { name, path: path.to_owned(), reduced: None, assignment }
@@ -134,28 +137,39 @@ fn is_companion(path: &Path) -> bool {
 }
 
 /// The files that a user means by a path, in the order of their names: the file itself, whatever its name is (`-` is
-/// standard input), or all `.smt2` files below a folder.
-///
-/// # Errors
-/// A path that does not exist or cannot be read.
+/// standard input), or all scripts below a folder. Other files there are counted aloud.
 pub(crate) fn scripts_at(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
-    if is_standard_input(path) {
-        return Ok(vec![path.to_owned()]);
-    }
     let unreadable = || format!("cannot read {}", path.display());
-    if !fs::metadata(path).with_context(unreadable)?.is_dir() {
+    if is_standard_input(path) || !fs::metadata(path).with_context(unreadable)?.is_dir() {
         return Ok(vec![path.to_owned()]);
     }
-    version::check(path)?;
-    let mut files = Vec::new();
-    for entry in sorted(path)? {
-        if entry.is_dir() {
-            files.extend(scripts_at(&entry)?);
-        } else if entry.extension().is_some_and(|extension| extension == "smt2") {
-            files.push(entry);
-        }
+    let (scripts, skipped): (Vec<_>, Vec<_>) = files_below(path)?.into_iter().partition(|file| is_script(file));
+    if let Some(first) = skipped.first() {
+        let (files, first) = (counted(skipped.len(), "file"), first.strip_prefix(path).unwrap_or(first).display());
+        note::once(&format!(
+            "{}: {files} skipped, such as {first}: scripts end in .smt2 or .smt, or in that and .gz or .zst",
+            path.display()
+        ));
     }
+    Ok(scripts)
+}
+
+/// Of our own results, only the scripts.
+fn files_below(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
+    version::check(folder)?;
+    let mut files = Vec::new();
+    for entry in sorted(folder)? {
+        files.extend(if entry.is_dir() { files_below(&entry)? } else { vec![entry] });
+    }
+    let is_result = holds_defects(folder) || [INSTANCE, CONFIG, STORE].iter().any(|name| folder.join(name).is_file());
+    files.retain(|file| !is_result || is_script(file));
     Ok(files)
+}
+
+/// Whether a file in a folder has the name of a script. macOS keeps a file's attributes in `._NAME`.
+pub(super) fn is_script(file: &Path) -> bool {
+    uncompressed_name(file).extension().is_some_and(|it| ["smt2", "smt"].iter().any(|end| it.eq_ignore_ascii_case(end)))
+        && !file.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"._"))
 }
 
 pub(super) fn sorted(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {

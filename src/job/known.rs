@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use super::input::parsed;
-use super::instances::sorted;
+use super::instances::{is_script, sorted};
 use super::patterns::{lessons_in, script_in};
 use super::recorded::recorded;
 use crate::defects::views::{CLUSTERS, JSON};
@@ -31,7 +31,7 @@ pub(super) fn add_known(store: &mut Store, path: &Path) -> anyhow::Result<()> {
         Store::read(path)?.inspect(|other| import::as_known(store, other, path));
     } else if path.is_dir() {
         // A hunt's scripts are not slow, and the other folders of an older triage have quick relatives too.
-        let is_wanted = |it: &Path| it.is_dir() || it.extension().is_some_and(|extension| extension == "smt2");
+        let is_wanted = |it: &Path| it.is_dir() || is_script(it);
         // The script that a defect was found in may have a second cause.
         let is_wanted = |it: &Path| is_wanted(it) && !(it.ends_with(INSTANCE) && has(names::REDUCED));
         for below in

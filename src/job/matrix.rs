@@ -9,12 +9,13 @@ use std::time::Duration;
 use anyhow::{Context, bail, ensure};
 use serde::Serialize;
 
-use crate::job::input::{parsed, read};
+use crate::job::input::{parsed, read, warn_of_escapes, with_query};
 use crate::job::instances::{Instance, instances_in, instances_of};
 use crate::job::place::new_folder;
 use crate::job::solvers::provers;
 use crate::matrix::{Cell, LeftOut, Matrix, Measure, Subject, Verdict};
 use crate::oracle::prover::{InstalledProver, Prover};
+use crate::oracle::queries::NO_QUERY;
 use crate::record::{Row, Table, internal_errors, names, write_atomically};
 use crate::report;
 use crate::semantics::model;
@@ -150,7 +151,9 @@ fn read_all(args: &MatrixRequest) -> anyhow::Result<(Vec<Subject>, Vec<LeftOut>)
         }
     }
     match left_out.first() {
-        Some(first) if subjects.is_empty() => bail!("there is no script that can be read: {}", first.reason),
+        Some(first) if subjects.is_empty() && !first.reason.ends_with(NO_QUERY) => {
+            bail!("there is no script that can be read: {}", first.reason)
+        }
         _ => Ok((subjects, left_out)),
     }
 }
@@ -161,6 +164,10 @@ fn read_subject(instance: &Instance, with_assignment: bool) -> anyhow::Result<Su
     let script = parsed(&file, &text)?;
     // Solvers say something of nothing, too.
     ensure!(!script.commands.is_empty(), "{} holds no command: expected a script", file.display());
+    let script = with_query(&file, script)?;
+    if instance.reduced.is_none() {
+        warn_of_escapes(&file, &text, "(set-info :smt-lib-version 2.5)");
+    }
     let model_in = |path: &PathBuf| {
         let printed = read(path)?;
         let dialect = model::literal_dialect(&printed, &text);

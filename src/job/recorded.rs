@@ -9,7 +9,6 @@ use crate::config::{Config, Settings};
 use crate::console::say;
 use crate::record::format::{Environment, SolverRecord};
 use crate::record::{RecordError, names, read_environment, version};
-use crate::smtlib::signature;
 use crate::solver::installed::Solver;
 
 /// The configuration and the environment of an earlier run.
@@ -29,11 +28,7 @@ pub(crate) fn recorded(root: &Path) -> anyhow::Result<(Config, Environment)> {
 
 /// Adds the operators of the run's theories to the signature table.
 pub(crate) fn load_theories(config: &Config) -> anyhow::Result<()> {
-    for path in &config.theories {
-        let text = std::fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))?;
-        signature::load_theory(&text, &path.display().to_string())?;
-    }
-    Ok(())
+    super::input::load_theories(&config.theories)
 }
 
 /// Checks that the solver in a role is that of an earlier run, and warns if it has been built again since.

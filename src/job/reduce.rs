@@ -1,5 +1,6 @@
 //! A reduction: a small script that keeps what is wrong with a large one, and what is known of it then.
 
+mod good;
 mod keep;
 mod opposed;
 mod result;
@@ -14,6 +15,7 @@ use std::time::Duration;
 
 use anyhow::{Context, bail, ensure};
 
+pub(crate) use good::GoodVersion;
 pub use keep::Keep;
 pub use result::Reduced;
 use result::{check_place, write_best};
@@ -21,12 +23,13 @@ use summary::CrashTime;
 
 use crate::config::format_duration;
 use crate::console::{Console, is_terminal, say};
-use crate::job::input::read;
+use crate::job::input::{read, with_query};
 use crate::job::patterns::patterns_at;
 use crate::known::{self, Modulo, Pattern};
 use crate::number::counted;
-use crate::oracle::model::remove_printing;
+use crate::oracle::model::{remove_options_of_meaning, remove_printing};
 use crate::oracle::prover::{InstalledProver, Prover};
+use crate::oracle::queries::stuck_query;
 use crate::record::write_atomically;
 use crate::reduce::property::{CRASH_PATIENCE, ExitCode, Keeps, KeptAnswer, Meter, Property, RunLimit, refusal};
 use crate::reduce::search::Tally;
@@ -104,8 +107,12 @@ pub struct ReduceRequest {
 }
 
 /// The solvers, the pool and the limits of a reduction.
+#[derive(Clone, Copy)]
 struct Workshop<'a> {
+    good: &'a GoodVersion,
     args: &'a ReduceRequest,
+    input: &'a Script,
+    /// The part of the input that is reduced.
     script: &'a Script,
     /// What is known, and must not occur.
     known: &'a [Pattern],
@@ -114,10 +121,10 @@ struct Workshop<'a> {
     /// The dialect of the file.
     detected: Dialect,
     meter: &'a Meter,
-    pool: rayon::ThreadPool,
+    pool: &'a rayon::ThreadPool,
     interrupt: &'a Interrupt,
     /// On a terminal, one line says where it stands.
-    console: Console,
+    console: &'a Console,
 }
 
 /// Reduces the file.
@@ -125,6 +132,10 @@ struct Workshop<'a> {
 /// # Errors
 /// A file that cannot be read or lacks the property, a solver that is missing, a result that cannot be written.
 pub fn run(args: &ReduceRequest, interrupt: &Interrupt) -> anyhow::Result<Reduced> {
+    run_with(args, &GoodVersion::default(), interrupt)
+}
+
+pub(crate) fn run_with(args: &ReduceRequest, good: &GoodVersion, interrupt: &Interrupt) -> anyhow::Result<Reduced> {
     check_limits(args)?;
     check_trusted(args)?;
     let name = args.file.display().to_string();
@@ -133,6 +144,10 @@ pub fn run(args: &ReduceRequest, interrupt: &Interrupt) -> anyhow::Result<Reduce
     if matches!(args.keep, Keep::Slow | Keep::Answer(Keeps::Result)) {
         // A solver that has no model to print would seem to refuse the script.
         remove_printing(&mut script);
+        script = with_query(&args.file, script)?;
+    }
+    if args.keep == Keep::Answer(Keeps::Result) {
+        remove_options_of_meaning(&mut script);
     }
     let known = patterns_at(&args.known)?;
     if let Some((without, replaced)) = known::neutralised(&script, &known, known::Numbers::Same) {
@@ -145,14 +160,16 @@ pub fn run(args: &ReduceRequest, interrupt: &Interrupt) -> anyhow::Result<Reduce
     let pool = rayon::ThreadPoolBuilder::new().num_threads(args.jobs.get()).build().context("cannot start threads")?;
     let shop = Workshop {
         args,
+        input: &script,
         script: &script,
         known: &known,
         text: &text,
         detected: detect(&text),
         meter: &Meter::default(),
-        pool,
+        pool: &pool,
+        good,
         interrupt,
-        console: if is_terminal() { Console::new(0) } else { Console::silent() },
+        console: &if is_terminal() { Console::new(0) } else { Console::silent() },
     };
     let reduced = shop.keep();
     shop.console.close();
@@ -199,7 +216,13 @@ impl Workshop<'_> {
         self.console.status("asking about the input");
         match &args.keep {
             Keep::Script(command) => self.keep_exit_code(command),
-            Keep::Slow => self.keep_slow(&self.find(&args.target)?, &self.find(&args.reference)?),
+            Keep::Slow => {
+                let (target, reference) = (self.find(&args.target)?, self.find(&args.reference)?);
+                let stuck = stuck_query(self.script, (&target, &reference), args.limit(), self.interrupt)?
+                    .inspect(|(query, _)| self.name_query(*query));
+                Workshop { script: stuck.as_ref().map_or(self.script, |(_, script)| script), ..*self }
+                    .keep_slow(&target, &reference)
+            }
             Keep::Answer(Keeps::Result) if !args.trusted.is_empty() => {
                 let trusted: anyhow::Result<Vec<_>> = args.trusted.iter().map(|spec| self.find(spec)).collect();
                 self.keep_opposed(&self.find(&args.target)?, &trusted?)
@@ -209,6 +232,12 @@ impl Workshop<'_> {
                 let reference = (*keeps == Keeps::Result).then(|| self.find(&args.reference)).transpose()?;
                 self.keep_answer(*keeps, &self.find(&args.target)?, reference.as_ref())
             }
+        }
+    }
+
+    fn name_query(&self, query: usize) {
+        if let count @ 2.. = self.script.queries().count() {
+            say!("{}: keeping query {} of {count}", self.args.file.display(), query + 1);
         }
     }
 
@@ -256,6 +285,9 @@ impl Workshop<'_> {
                 bail!("{} answers {answer}: there is nothing to keep{instead}", target.name())
             }
         };
+        if keeps == Keeps::Result {
+            self.name_query(property.query());
+        }
         if let (Some(reference), Some(ignored)) = (reference, property.ignored()) {
             tracing::warn!("{} is ignored, because it does not decide the script: {ignored}", reference.name());
         }
@@ -285,6 +317,9 @@ impl Workshop<'_> {
 
     fn reduce(&self, property: &dyn Property, dialect: Dialect) -> anyhow::Result<Option<Reduction>> {
         let args = self.args;
+        let good = self.good.good.as_ref().map(|spec| self.find(spec)).transpose()?;
+        let good = good.as_ref().map(|good| self.still_good(property, good)).transpose()?;
+        let property = good.as_ref().map_or(property, |good| good as &dyn Property);
         let bytes = AtomicUsize::new(self.text.len());
         let show = || {
             let spent = self.meter.spent();
@@ -306,7 +341,7 @@ impl Workshop<'_> {
                 show();
                 false
             },
-            pool: &self.pool,
+            pool: self.pool,
         };
         // That the input lacks the property may turn out only after smaller scripts were written.
         let earlier = args.out.as_ref().filter(|out| out.is_file()).map(std::fs::read).transpose();
@@ -338,6 +373,6 @@ impl Workshop<'_> {
             (Ok(None), Some(out), None) if out.is_file() => std::fs::remove_file(out)?,
             _ => {}
         }
-        Ok(reduced?)
+        Ok(reduced?.map(|reduction| Reduction { before: Size::of(self.input, dialect), ..reduction }))
     }
 }

@@ -15,6 +15,7 @@ use crate::number::counted;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
 use crate::solver::provision::{Cache, find, known_profiles};
+use crate::text;
 use crate::trace::{Comparison, LineTexts, Trace, TraceLines, read_trace_and_texts, share, side_by_side};
 
 /// What is asked of two traces.
@@ -147,9 +148,17 @@ fn shorter(lines: u64, seconds: f64) -> u64 {
 fn kind(file: &Path) -> anyhow::Result<Kind> {
     let unreadable = || format!("cannot read {}", file.display());
     let mut first = Vec::new();
-    open(file).with_context(unreadable)?.take(LOOKED_AT).read_to_end(&mut first).with_context(unreadable)?;
-    match first.iter().find(|byte| !byte.is_ascii_whitespace()) {
-        Some(b'(' | b';') => return Ok(Kind::Script),
+    open(file)
+        .and_then(text::decompressing)
+        .with_context(unreadable)?
+        .take(LOOKED_AT)
+        .read_to_end(&mut first)
+        .with_context(unreadable)?;
+    let narrow = text::unpacked(first.clone()).unwrap_or_else(|_| first.clone());
+    let fence = memchr::memmem::find(&narrow, b"```").filter(|_| !narrow.starts_with(b"["));
+    match String::from_utf8_lossy(&narrow).chars().find(|&it| !it.is_whitespace() && it != '\u{feff}') {
+        Some(_) if fence.is_some() => return Ok(Kind::Script),
+        Some('(' | ';') => return Ok(Kind::Script),
         None if (first.len() as u64) < LOOKED_AT => {
             bail!("{} is empty: expected a script, or a trace log", file.display())
         }
@@ -172,7 +181,7 @@ fn lines(args: &SimilarityRequest) -> TraceLines {
 
 fn trace_file(file: &Path, args: &SimilarityRequest, texts: Option<&mut LineTexts>) -> anyhow::Result<Trace> {
     let unreadable = || format!("cannot read {}", file.display());
-    let opened = open(file).with_context(unreadable)?;
+    let opened = open(file).and_then(text::decompressing).with_context(unreadable)?;
     read_trace_and_texts(opened, lines(args), args.max_lines, texts).with_context(unreadable)
 }
 

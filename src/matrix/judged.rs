@@ -2,45 +2,30 @@
 
 use std::time::Duration;
 
-use super::{Cell, Subject, Verdict};
-use crate::isolate::isolated;
-use crate::oracle::OracleError;
-use crate::oracle::correctness::{Finding, Kind, Truth, judge};
-use crate::oracle::model::questions_only;
+use super::{Cell, Run, Subject, Verdict, or_cell};
+use crate::oracle::correctness::{Kind, Truth};
+use crate::oracle::each_query::{Accusation, Judge};
+use crate::oracle::model::as_judged;
 use crate::oracle::prover::Prover;
+use crate::oracle::queries::spread;
 use crate::oracle::testimony::Testimony;
 use crate::oracle::worth::{ModelVerdict, worth};
 use crate::semantics::evaluate::Limits;
 use crate::smtlib::script::Command;
 use crate::solver::answer::Answer;
-use crate::solver::process::Interrupt;
 
 /// What each solver says, judged by our evaluator; `None` after an interrupt.
-pub(super) fn cells(
-    subject: &Subject,
-    provers: &[&dyn Prover],
-    limit: Duration,
-    interrupt: &Interrupt,
-) -> Option<Vec<Cell>> {
-    let script = questions_only(&subject.script);
-    let mut heard: Vec<Result<Testimony, Cell>> = Vec::new();
-    for prover in provers {
-        heard.push(match isolated(|| Testimony::of(*prover, &script, limit, interrupt)) {
-            Ok(Ok(testimony)) => Ok(testimony),
-            Ok(Err(OracleError::Interrupted)) => return None,
-            Ok(Err(error)) => Err(Cell::failed(error.to_string())),
-            Err(message) => Err(Cell::internal(message)),
-        });
-    }
-    let testimonies: Vec<Testimony> = heard.iter().filter_map(|each| each.as_ref().ok().cloned()).collect();
-    let logic = script.logic();
-    let findings = isolated(|| judge(subject.truth(), logic.as_ref().map(|logic| logic.as_str()), &testimonies));
-    let cell = |each: Result<Testimony, Cell>| match (each, &findings) {
-        (Ok(testimony), Ok(findings)) => judged(&testimony, findings, limit),
-        (Ok(_), Err(message)) => Cell::internal(message.clone()),
-        (Err(cell), _) => cell,
+pub(super) fn runs(subject: &Subject, judge: Judge<'_>) -> Option<Vec<Run>> {
+    let script = as_judged(&subject.script).unwrap_or_default();
+    let ask = |prover: &&dyn Prover| or_cell(|| Testimony::of(*prover, &script, judge.limit, judge.interrupt));
+    let heard: Vec<Result<Testimony, Cell>> = judge.provers.iter().map(ask).collect::<Option<_>>()?;
+    let testimonies: Vec<Testimony> = heard.iter().flatten().cloned().collect();
+    let accusations = or_cell(|| judge.accusations(&script, subject.truth(), &testimonies))?;
+    let run = |each: &Result<Testimony, Cell>| match (each, &accusations) {
+        (Ok(testimony), Ok((accusations, _))) => judged(testimony, script.queries().count(), accusations, judge.limit),
+        (Err(cell), _) | (_, Err(cell)) => cell.clone().into(),
     };
-    Some(heard.into_iter().map(cell).collect())
+    Some(heard.iter().map(run).collect())
 }
 
 impl Subject {
@@ -61,17 +46,23 @@ impl Subject {
     }
 }
 
-/// A solver's run, and what the findings say against it.
-fn judged(testimony: &Testimony, findings: &[Finding], limit: Duration) -> Cell {
-    let cell = Cell::of(&testimony.timed, limit);
-    let against_it = |finding: &&Finding| finding.kind.is_wrong() && finding.solvers.contains(&testimony.solver);
-    let Some(finding) = findings.iter().find(against_it) else { return cell };
-    let (verdict, result) = match finding.kind {
-        Kind::Crash => (Verdict::Fails, Answer::Crash(String::new()).name()),
-        Kind::InvalidModel => (Verdict::Wrong, Answer::InvalidModel(String::new()).name()),
-        _ => (Verdict::Wrong, cell.result),
-    };
-    Cell { verdict, result, detail: finding.because.clone(), ..cell }
+/// A solver's run on so many queries, and what is said against it.
+fn judged(testimony: &Testimony, queries: usize, accusations: &[Accusation], limit: Duration) -> Run {
+    let answers = spread(queries, testimony.answers.iter().map(String::as_str), &testimony.timed.answer);
+    let mut run = Run::of(&testimony.timed, answers, limit);
+    let is_against_it = |it: &&Accusation| it.finding.kind.is_wrong() && it.finding.solvers.contains(&testimony.solver);
+    // The first one about a query stands.
+    for Accusation { finding, query, .. } in accusations.iter().filter(is_against_it).rev() {
+        let (verdict, answer) = match finding.kind {
+            Kind::Crash => (Verdict::Fails, Answer::Crash(String::new())),
+            Kind::InvalidModel => (Verdict::Wrong, Answer::InvalidModel(String::new())),
+            Kind::RefutationUnsoundness => (Verdict::Wrong, Answer::Unsat),
+            _ => (Verdict::Wrong, Answer::Sat),
+        };
+        let query = query.or_else(|| run.cells.iter().position(|cell| cell.result == answer.name())).unwrap_or(0);
+        run.cells[query] = Cell { verdict, result: answer.name(), detail: finding.because.clone(), ..run.cells[query] };
+    }
+    run
 }
 
 #[cfg(test)]
@@ -82,6 +73,7 @@ mod tests {
     use crate::semantics::model;
     use crate::smtlib::dialect::Dialect;
     use crate::smtlib::parser::{ParseOptions, parse};
+    use crate::solver::process::Interrupt;
 
     const SCRIPT: &str = "(set-logic QF_LIA)(declare-const x Int)(assert (> x 3))(check-sat)";
 

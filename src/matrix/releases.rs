@@ -82,7 +82,7 @@ mod tests {
         let solvers = ["z3@1", "z3@2", "z3@3", "cvc4@1"].map(str::to_owned).to_vec();
         let row = |verdicts: [Verdict; 4]| {
             let cells = verdicts.map(|verdict| Cell { result: "sat", detail: String::new(), seconds: 0.0, verdict });
-            Row::of("a", cells.to_vec(), &solvers, Measure::Answers)
+            Row::of_cells("a", cells.to_vec(), &solvers, Measure::Answers)
         };
         let rows = vec![
             row([Wrong, Wrong, Answers, Answers]),

@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use super::row::QUERY;
 use super::{Cell, LeftOut, Matrix, Row, Verdict};
 use crate::markdown::{plain, plain_cell};
 use crate::number::counted;
@@ -48,6 +49,7 @@ impl Matrix {
                 writeln!(out, "{}: {one} and {other} contradict each other, marked with `!`.", plain(&row.instance))?;
             }
         }
+        self.write_details(out)?;
         self.write_releases(out)?;
         if !self.left_out.is_empty() {
             writeln!(out, "\nLeft out:\n")?;
@@ -62,6 +64,24 @@ impl Matrix {
         if self.internal_errors > 0 {
             let runs = counted(self.internal_errors, "run");
             writeln!(out, "\n{runs} failed by an internal error of mulstringfuzz itself: please report it.")?;
+        }
+        Ok(())
+    }
+
+    /// The reason of each error, crash and wrong answer, and which of several queries a row shows.
+    fn write_details(&self, out: &mut String) -> std::fmt::Result {
+        let mut gap = "\n";
+        for row in &self.rows {
+            for (Cell { detail, verdict, .. }, solver) in row.cells.iter().zip(&self.solvers) {
+                if detail.starts_with(QUERY) || (!detail.is_empty() && *verdict != Verdict::GivesUp) {
+                    writeln!(
+                        out,
+                        "{}- {}",
+                        std::mem::take(&mut gap),
+                        plain(&format!("{}, {solver}: {detail}", row.instance))
+                    )?;
+                }
+            }
         }
         Ok(())
     }
@@ -120,7 +140,7 @@ mod tests {
         let matrix = Matrix {
             measure: Measure::Time,
             limit_seconds: 5.0,
-            rows: vec![Row::of("007", cells, &solvers, Measure::Time)],
+            rows: vec![Row::of_cells("007", cells, &solvers, Measure::Time)],
             solvers,
             left_out,
             unfinished: 2,
@@ -148,7 +168,7 @@ mod tests {
         let wrong = || cell("unsat", 0.012, Verdict::Wrong);
         let rows = [vec![wrong(), wrong()], vec![cell("sat", 0.25, Verdict::Answers), wrong()]];
         let rows =
-            ["001", "002"].iter().zip(rows).map(|(name, cells)| Row::of(name, cells, &solvers, Measure::Answers));
+            ["001", "002"].iter().zip(rows).map(|(name, cells)| Row::of_cells(name, cells, &solvers, Measure::Answers));
         let matrix = Matrix {
             measure: Measure::Answers,
             limit_seconds: 5.0,

@@ -88,7 +88,7 @@ fn ends_question(command: Symbol) -> bool {
 }
 
 /// Applies `change` to every term that a command holds.
-pub(super) fn change_terms(script: &mut Script, mut change: impl FnMut(&mut Terms, TermId) -> TermId) {
+pub(crate) fn change_terms(script: &mut Script, mut change: impl FnMut(&mut Terms, TermId) -> TermId) {
     let Script { commands, terms } = script;
     for command in commands {
         match command {
@@ -201,7 +201,11 @@ fn clashing_names(script: &Script) -> Vec<Symbol> {
 }
 
 /// `root` with `build` applied to every subterm from the leaves up; its parts have rewritten arguments.
-fn rewrite(terms: &mut Terms, root: TermId, mut build: impl FnMut(&mut Terms, Parts<'_>) -> TermId) -> TermId {
+pub(crate) fn rewrite(
+    terms: &mut Terms,
+    root: TermId,
+    mut build: impl FnMut(&mut Terms, Parts<'_>) -> TermId,
+) -> TermId {
     let mut used = vec![false; root.0 as usize + 1];
     terms.mark_used(std::iter::once(root), &mut used);
     let mut results: Vec<TermId> = (0..=root.0).map(TermId).collect();

@@ -8,6 +8,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::queries::to_query;
 use super::testimony::{CrashOn, Testimony};
 use super::worth::ModelVerdict;
 use crate::solver::answer::Answer;
@@ -191,7 +192,7 @@ fn crash(testimony: &Testimony) -> Option<Finding> {
 
 fn wrong_unsat(testimony: &Testimony, proof: &str) -> Option<Finding> {
     let question = testimony.answers.iter().position(|answer| answer == "unsat")?;
-    let place = if testimony.answers.len() > 1 { format!(" to question {}", question + 1) } else { String::new() };
+    let place = to_query(question, testimony.answers.len());
     Some(Finding {
         kind: Kind::RefutationUnsoundness,
         solvers: vec![testimony.solver.clone()],
@@ -232,19 +233,21 @@ fn incomplete(testimony: &Testimony, logic: Option<&str>) -> Option<Finding> {
     let logic = logic.filter(|logic| DECIDABLE.contains(logic))?;
     let Answer::Unknown(reason) = &testimony.timed.answer else { return None };
     // What we make of an output that is too long is no word of the solver.
-    testimony.answers.last().filter(|answer| *answer == "unknown")?;
+    let place = to_query(testimony.answers.iter().position(|answer| answer == "unknown")?, testimony.answers.len());
     // A tactic may be a simplification that leaves most of what it is given open.
     if SolverSpec::parse(&testimony.solver).is_ok_and(|solver| solver.tactic().is_some()) {
         return None;
     }
     // A bound that somebody set says nothing about what the solver can decide.
-    if LIMITS.iter().any(|limit| reason.to_lowercase().contains(limit)) {
+    if LIMITS.iter().any(|limit| reason.to_lowercase().contains(limit))
+        || testimony.command.split(' ').any(|word| word.contains("limit") && !word.contains('/'))
+    {
         return None;
     }
     Some(Finding {
         kind: Kind::Incompleteness,
         solvers: vec![testimony.solver.clone()],
-        because: format!("{} answers unknown, and {logic} is decidable", testimony.solver),
+        because: format!("{} answers unknown{place}, and {logic} is decidable", testimony.solver),
         evidence: vec![reason.clone()],
     })
 }
@@ -273,7 +276,12 @@ fn disagreement(testimonies: &[Testimony]) -> Option<Finding> {
         return Some(Finding {
             kind: Kind::Disagreement,
             solvers,
-            because: format!("sat by {}; unsat by {}; no model decides", sat.join(", "), unsat.join(", ")),
+            because: format!(
+                "sat{} by {}; unsat by {}; no model decides",
+                to_query(question, questions),
+                sat.join(", "),
+                unsat.join(", ")
+            ),
             evidence: Vec::new(),
         });
     }

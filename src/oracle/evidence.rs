@@ -66,6 +66,12 @@ impl DefectReport<'_> {
     fn write_instances(&self, out: &mut String) -> std::fmt::Result {
         let Confirmed { target, reference, .. } = self.confirmed;
         writeln!(out, "## Instance\n")?;
+        if let queries @ 2.. = self.for_target.text.lines().filter(|line| line.starts_with("(check-sat")).count() {
+            writeln!(
+                out,
+                "The reference decides all {queries} queries. The answers below are those to query {queries}.\n"
+            )?;
+        }
         if self.for_target.text == self.for_reference.text {
             return write_instance(out, "Both solvers read the same text", self.for_target);
         }
@@ -118,6 +124,11 @@ impl DefectReport<'_> {
             Verification::ModelCheckedItself { by } => {
                 writeln!(out, "Its model passes the solver's own check ({by}); no other solver decided it.\n")
             }
+            unverified if !unverified.is_verified() => writeln!(
+                out,
+                "The answer is **unverified**: it is only the reference's word. The runs above show who else was asked, and \
+ `mulstringfuzz setup z3 cvc5` gets further solvers.\n"
+            ),
             Verification::Agreed { by } => writeln!(out, "{by} says `{answer}` too.\n"),
         }
     }
@@ -125,6 +136,9 @@ impl DefectReport<'_> {
     fn write_profile(&self, out: &mut String) -> std::fmt::Result {
         let profile = &self.confirmed.profile;
         writeln!(out, "## Random seeds\n")?;
+        if profile.seeds == 0 {
+            return writeln!(out, "None were tried, because this solver's search hardly depends on one.");
+        }
         writeln!(
             out,
             "**{}**: of {} seeds, {} ran out of time or memory, {} gave up (`unknown`), {} answered ({} s each).",
@@ -138,7 +152,8 @@ impl DefectReport<'_> {
         for each in &self.confirmed.contradictions {
             let row = &each.counterclaim;
             let (solver, answer, step) = (&row.solver, row.timed.answer.name(), row.step);
-            writeln!(out, "\n**Wrong answer:** {solver} says `{answer}` ({step}).")?;
+            let what = if self.confirmed.verification.is_verified() { "Wrong answer" } else { "Contradiction" };
+            writeln!(out, "\n**{what}:** {solver} says `{answer}` ({step}).")?;
         }
         Ok(())
     }

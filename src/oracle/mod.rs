@@ -10,6 +10,8 @@ pub(crate) mod model_search;
 pub mod performance;
 pub mod profile;
 pub mod prover;
+pub(crate) mod queries;
+pub(crate) mod each_query;
 pub(crate) mod references;
 #[cfg(test)]
 pub(crate) mod scripted;

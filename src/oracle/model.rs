@@ -38,8 +38,6 @@ fn resets(script: &Script) -> bool {
     script.commands.iter().any(|command| matches!(command, Command::Other(text) if text.as_str().starts_with("(reset")))
 }
 
-/// Z3's question with a tactic: the standard's `(check-sat)`, answered in another way.
-const CHECK_SAT_USING: &str = "(check-sat-using";
 /// Options that change what a script means: a solver that is right with them is wrong without, and nobody else has them.
 const OPTIONS_OF_MEANING: [&str; 8] = [
     "hi_div0",
@@ -54,25 +52,29 @@ const OPTIONS_OF_MEANING: [&str; 8] = [
 /// Options that make a solver give up: they bound its work, or take away the part of it that decides a theory.
 const OPTIONS_OF_GIVING_UP: [&str; 8] =
     ["rlimit", "resource-limit", "timeout", "tlimit", "max_conflicts", "string_solver", "arith.solver", "max_restarts"];
+/// Settings under which a solver ignores a theory, or a part of one.
+const THEORIES_OFF: [&str; 6] = [
+    "extensional false",
+    "enable_int2bv false",
+    "hi_fp_unspecified",
+    "string_solver none",
+    "string_solver empty",
+    "arith.solver 0",
+];
 /// Options that decide what is printed and where, which whoever reads an output decides.
 const OPTIONS_OF_OUTPUT: [&str; 5] =
-    [":produce-", ":print-success", ":regular-output-channel", ":diagnostic-output-channel", ":verbosity"];
+    [":produce-models", ":print-success", ":regular-output-channel", ":diagnostic-output-channel", ":verbosity"];
 
 /// Whether a command asks whether the assertions hold, Z3's form with a tactic included.
 pub fn is_question(command: &Command) -> bool {
-    match command {
-        Command::CheckSat | Command::CheckSatAssuming(_) => true,
-        Command::Other(text) => text.as_str().starts_with(CHECK_SAT_USING),
-        _ => false,
-    }
+    command.is_query()
 }
 
 /// Whether a command prints something that is no answer, or ends the script.
 fn only_prints(command: &Command) -> bool {
     match command {
         Command::GetValue(_) => true,
-        Command::Other(text) => ["(get-", "(exit", "(echo"].iter().any(|it| text.as_str().starts_with(it)),
-        _ => false,
+        _ => ["get-", "exit", "echo", "eval", "labels", "display"].iter().any(|name| command.is_other(name)),
     }
 }
 
@@ -81,6 +83,19 @@ fn changes_meaning(command: &Command) -> bool {
     is_option_of_solver(command)
         && matches!(command, Command::Other(text)
             if OPTIONS_OF_MEANING.iter().chain(&OPTIONS_OF_GIVING_UP).any(|option| text.as_str().contains(option)))
+}
+
+/// Whether solvers that know the script's options are asked something else than those that do not.
+pub(crate) fn has_option_of_meaning(script: &Script) -> bool {
+    script.commands.iter().any(is_option_of_meaning)
+}
+
+fn is_option_of_meaning(command: &Command) -> bool {
+    let (Command::Other(text), true) = (command, is_option_of_solver(command) || command.has_tactic()) else {
+        return false;
+    };
+    let text = text.as_str().split_whitespace().collect::<Vec<_>>().join(" ");
+    OPTIONS_OF_MEANING.iter().chain(&THEORIES_OFF).any(|it| text.contains(it))
 }
 
 /// Whether a command sets an option of a solver that may change its answers or its speed.
@@ -93,6 +108,7 @@ fn is_option_of_solver(command: &Command) -> bool {
 /// solver that refuses such a command would seem to refuse the script. Options of the script's own stay, but for those
 /// that decide what is printed.
 pub fn remove_printing(script: &mut Script) {
+    script.commands.truncate(script.commands.iter().position(|command| command.is_other("exit")).unwrap_or(usize::MAX));
     script.commands.retain(|command| match command {
         Command::Other(text) if text.as_str().starts_with("(set-option") => is_option_of_solver(command),
         command => !only_prints(command),
@@ -106,7 +122,7 @@ pub fn without_own_options(script: &Script) -> Option<Script> {
     // This option decides what `pop` and `reset-assertions` forget.
     plain.commands.retain(|command| !is_option_of_solver(command) || command.sets_global_declarations().is_some());
     for command in &mut plain.commands {
-        if matches!(command, Command::Other(text) if text.as_str().starts_with(CHECK_SAT_USING)) {
+        if command.has_tactic() {
             *command = Command::CheckSat;
         }
     }
@@ -134,6 +150,30 @@ pub fn questions_only(script: &Script) -> Script {
         script.commands.push(Command::CheckSat);
     }
     script
+}
+
+/// A user's script as its answers are judged: up to its last query, with its own options and tactics. Options under which a
+/// solver may rightly answer otherwise are dropped. `None` if it has no query.
+pub(crate) fn as_judged(script: &Script) -> Option<Script> {
+    let mut script = script.clone();
+    remove_printing(&mut script);
+    let last = script.queries().next_back()?;
+    script.commands.truncate(last + 1);
+    script.commands.retain(|command| !command.is_other("set-info"));
+    remove_options_of_meaning(&mut script);
+    Some(script)
+}
+
+/// Makes the script mean the same to all solvers, with a note for each option or tactic that goes.
+pub(crate) fn remove_options_of_meaning(script: &mut Script) {
+    script.commands.retain_mut(|command| {
+        let (Command::Other(text), true) = (&*command, is_option_of_meaning(command)) else { return true };
+        crate::note::once(&format!(
+            "{} changes what a script means, so answers are compared without it",
+            text.as_str()
+        ));
+        std::mem::replace(command, Command::CheckSat).has_tactic()
+    });
 }
 
 /// The script that asks for a model at its end, as SMT-LIB has it; `None` as [`asking_as`].

@@ -60,7 +60,7 @@ pub struct Confirmed {
     pub reference: String,
     /// Whether the target is slow, or gives up in some run.
     pub failing: Failing,
-    /// The verified answer: `sat` or `unsat`.
+    /// The reference's answer: `sat` or `unsat`.
     pub answer: Answer,
     /// Why the answer is trusted.
     pub verification: Verification,
@@ -190,6 +190,9 @@ impl Confirmation<'_> {
         let verification = match verifiers.verify(script, &claim, ledger, interrupt)? {
             Verified::Yes(verification) => verification,
             Verified::Contradicted(found) => return Ok(Err((Reason::Contradicted, vec![*found]))),
+            Verified::Undecided if verifiers.is_plausible(script, &claim, self.target, interrupt)? => {
+                Verification::nobody()
+            }
             Verified::Undecided => return Ok(Err((Reason::Unverified, vec![]))),
         };
         let slow = self.target_runs(script, ledger, interrupt)?;
@@ -272,7 +275,8 @@ impl Confirmation<'_> {
             let question = Question { script, seed: Some(seed), limit, check_model: false };
             ledger.run(Step::Profile(seed), self.target, &question, interrupt)
         };
-        self.pool.install(|| (0..self.settings.seeds).into_par_iter().map(run).collect())
+        let seeds = if self.target.reacts_to_seed() { self.settings.seeds } else { 0 };
+        self.pool.install(|| (0..seeds).into_par_iter().map(run).collect())
     }
 }
 

@@ -160,6 +160,21 @@ pub trait Prover: fmt::Debug + Sync {
         true
     }
 
+    /// Whether another random seed makes another search.
+    fn reacts_to_seed(&self) -> bool {
+        true
+    }
+
+    /// The script without the options and tactics that it does not know, as it is asked; `None` if it knows all.
+    fn adapted(&self, _script: &Script) -> Option<Script> {
+        None
+    }
+
+    /// The same in the mode that its maintainers want defects confirmed in, if it has one.
+    fn in_safe_mode(&self) -> Option<Box<dyn Prover>> {
+        None
+    }
+
     /// A faster form of it, whose replies are no evidence ([`Solver::for_screening`]); `None` if it has none.
     ///
     /// [`Solver::for_screening`]: crate::solver::installed::Solver::for_screening

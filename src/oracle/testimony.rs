@@ -30,7 +30,7 @@ pub struct Testimony {
     /// What of the script it was asked: all that follows is about that.
     #[serde(default)]
     pub form: Form,
-    /// The answer to the last question, and what it cost.
+    /// The answer to the script as a whole ([`Answer::of`]), and what it cost.
     pub timed: Timed,
     /// The answers to all questions that it printed before it ended, in order: `sat`, `unsat` or `unknown`.
     pub answers: Vec<String>,
@@ -104,7 +104,10 @@ impl Testimony {
         // A run that somebody killed says nothing, whatever it printed before; nor does one that is to be ignored.
         let says_nothing =
             reply.timed.answer.is_refusal() || matches!(reply.timed.answer, Answer::Killed | Answer::Ignored(_));
-        let answers = if says_nothing { Vec::new() } else { answers_in(&reply.output) };
+        // More answers than queries are the output of other commands, and nobody can tell which is which.
+        let answers = Some(answers_in(&reply.output))
+            .filter(|it| !says_nothing && it.len() <= script.queries().count().max(1))
+            .unwrap_or_default();
         let mut testimony = Testimony { command: reply.command, form, answers, ..Testimony::new(prover, reply.timed) };
         if matches!(testimony.timed.answer, Answer::Crash(_)) {
             return testimony.of_crash(prover, script, &reply.output, limit, interrupt);

@@ -4,8 +4,11 @@ use serde::{Deserialize, Serialize};
 
 use super::OracleError;
 use super::model::{self, Model};
+use super::model_search::ModelSearch;
 use super::performance::{Ledger, RunRow, Step};
 use super::prover::{Prover, Question};
+use super::queries;
+use super::testimony::Testimony;
 use super::worth::{ModelVerdict, model_in, verdict};
 use crate::smtlib::script::Script;
 use crate::solver::answer::Answer;
@@ -36,9 +39,23 @@ pub enum Verification {
     },
     /// Another solver gives the same answer.
     Agreed {
-        /// The solver that agrees.
+        /// The solver that agrees, or `nobody` ([`Verification::is_verified`]).
         by: String,
     },
+}
+
+/// [`Verification`] was released without a variant for an answer that only the reference gives.
+const NOBODY: &str = "nobody";
+
+impl Verification {
+    pub(super) fn nobody() -> Self {
+        Verification::Agreed { by: NOBODY.to_owned() }
+    }
+
+    /// Whether the answer is more than the reference's word.
+    pub fn is_verified(&self) -> bool {
+        *self != Verification::nobody()
+    }
 }
 
 /// Two solvers that contradict each other: one of them is wrong. Kept with its evidence, never a performance defect.
@@ -125,6 +142,23 @@ impl Verifiers<'_> {
         self.verify_by_agreement(script, claim, ledger, interrupt)
     }
 
+    /// Whether an answer that nobody has verified is enough to call the target slow. An `unsat` is, unless small values
+    /// satisfy the script. A `sat` is if it comes from a version of the target, and nothing refutes its model.
+    pub(super) fn is_plausible(
+        &self,
+        script: &Script,
+        claim: &RunRow,
+        target: &dyn Prover,
+        interrupt: &Interrupt,
+    ) -> Result<bool, OracleError> {
+        if claim.timed.answer == Answer::Unsat {
+            let question = Question { script, seed: None, limit: self.limit, check_model: false };
+            return Ok(ModelSearch.ask(&question, interrupt)?.timed.answer != Answer::Sat);
+        }
+        Ok(target.family() == self.reference.family()
+            && !Testimony::of(self.reference, script, self.limit, interrupt)?.model_is_wrong())
+    }
+
     fn verify_model(
         &self,
         script: &Script,
@@ -132,6 +166,8 @@ impl Verifiers<'_> {
         ledger: &Ledger<'_>,
         interrupt: &Interrupt,
     ) -> Result<Verified, OracleError> {
+        // The claim is about the last query.
+        let script = &queries::alone(script, script.queries().count().saturating_sub(1));
         let Some(asking) = model::asking_for_values(script) else { return Ok(Verified::Undecided) };
         let question = Question { script: &asking, seed: None, limit: self.limit, check_model: false };
         let output = ledger.ask(Step::Values, self.reference, &question, interrupt)?;

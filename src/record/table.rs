@@ -115,7 +115,8 @@ fn lines<R: Serialize>(rows: &[R], path: &Path) -> Result<Vec<u8>, RecordError> 
     let mut writer = csv::WriterBuilder::new().has_headers(false).from_writer(Vec::new());
     let serialised = rows.iter().try_for_each(|row| writer.serialize(row));
     serialised.map_err(|error| RecordError::damaged(path, error))?;
-    writer.into_inner().map_err(|error| RecordError::damaged(path, error.error()))
+    let table = writer.into_inner().map_err(|error| RecordError::damaged(path, error.error()))?;
+    Ok(crate::spreadsheet::without_formulas(&table))
 }
 
 #[cfg(test)]

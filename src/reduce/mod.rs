@@ -124,6 +124,7 @@ pub fn reduce(
     let (mut result, mut after) = (search.best().clone(), search.size());
     // The normal form writes out what the input shared: where nothing could be taken from it, the input is simpler.
     if after.complexity > before.complexity
+        && after.bytes >= before.bytes
         && ended != Ended::Interrupted
         && holds(script, Rigour::Whole, property, interrupt)?
     {

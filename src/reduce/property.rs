@@ -2,6 +2,7 @@
 
 mod answer;
 mod command;
+mod good;
 mod meter;
 mod opposed;
 mod prescreen;
@@ -14,6 +15,7 @@ use crate::solver::process::Interrupt;
 
 pub use answer::{CRASH_MARGIN, CRASH_PATIENCE, Keeps, KeptAnswer, RunLimit};
 pub use command::ExitCode;
+pub(crate) use good::StillGood;
 pub use meter::{Meter, Spent};
 pub use opposed::Opposed;
 pub(crate) use prescreen::Prescreen;

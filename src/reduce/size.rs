@@ -1,6 +1,6 @@
 //! How large a script is: what a reduction makes smaller.
 
-use crate::evaluate::complexity::complexity;
+use crate::evaluate::complexity::complexity_of_all_terms;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::printer::{self, PrintOptions};
 use crate::smtlib::script::Script;
@@ -10,6 +10,7 @@ use crate::smtlib::term::TermId;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, serde::Serialize, serde::Deserialize)]
 pub struct Size {
     /// The complexity measure of the search (Eq. 2): the sum over all nodes of the applications that enclose them.
+    /// Definitions count too.
     pub complexity: u64,
     /// Symbols and literals of all terms, an expanded subterm counted each time that it occurs; saturates.
     pub tokens: u64,
@@ -24,7 +25,7 @@ impl Size {
     pub fn of(script: &Script, dialect: Dialect) -> Size {
         let text = printer::print(script, dialect, &PrintOptions::default());
         Size {
-            complexity: complexity(script),
+            complexity: complexity_of_all_terms(script),
             tokens: script.tokens(),
             commands: script.commands.len(),
             bytes: text.map_or(usize::MAX, |text| text.len()),

@@ -23,6 +23,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::dialect::Dialect;
 use super::lexer::{Lexer, Token, TokenKind};
 use super::literal;
+use super::printer::with_regex_sort;
 use super::script::{Command, Script};
 use super::sort::Sort;
 use super::symbol::Symbol;
@@ -66,7 +67,7 @@ pub fn parse_lenient(text: &str, source: &str, options: &ParseOptions) -> Result
 /// Reads a script and goes on after an error with the next command, up to `limit` errors: the script of all commands
 /// that check, and the errors in order.
 pub fn parse_all(text: &str, source: &str, options: &ParseOptions, limit: usize) -> (Script, Vec<ParseError>) {
-    let mut parser = Parser::new(text, *options, false);
+    let mut parser = Parser { is_pedantic: true, ..Parser::new(text, *options, false) };
     let mut faults = Vec::new();
     while faults.len() < limit {
         let start = parser.lexer.position();
@@ -89,6 +90,8 @@ struct Parser<'a> {
     lexer: Lexer<'a>,
     dialect: Dialect,
     lenient: bool,
+    /// Whether forms that the standard has withdrawn are errors.
+    is_pedantic: bool,
     scope: Scope<'a>,
     terms: Terms,
     commands: Vec<Command>,
@@ -132,6 +135,7 @@ impl<'a> Parser<'a> {
             lexer: Lexer::new(text, dialect == Dialect::SmtLib20),
             dialect,
             lenient,
+            is_pedantic: false,
             scope: Scope::with_capacity((text.len() / 16).min(1 << 12)),
             // Scripts have a term every dozen bytes or so, fewer when they are long and repeat themselves.
             terms: Terms::with_capacity((text.len() / 12).min(1 << 16)),
@@ -213,7 +217,7 @@ impl<'a> Parser<'a> {
     fn verbatim_text(&self, start: u32, end: u32) -> Symbol {
         let text = &self.text[start as usize..end as usize];
         let translated = literal::translate(text, self.dialect, Dialect::SmtLib26);
-        Symbol::new(&translated.unwrap_or(Cow::Borrowed(text)))
+        Symbol::new(&with_regex_sort(&translated.unwrap_or(Cow::Borrowed(text)), Dialect::SmtLib26))
     }
 
     /// Skips to the ')' that closes the list whose '(' was read already, and returns that token.

@@ -4,7 +4,7 @@ mod error;
 mod spelling;
 mod term;
 
-use std::fmt;
+use std::borrow::Cow;
 
 use super::dialect::Dialect;
 use super::script::{Command, Declaration, Definition, Script};
@@ -17,7 +17,7 @@ use term::Piece;
 pub use error::PrintError;
 pub use spelling::write_symbol;
 
-pub(super) use spelling::is_simple;
+pub(super) use spelling::{is_simple, with_regex_sort};
 
 /// What a printer may replace.
 #[derive(Clone, Debug, Default)]
@@ -73,6 +73,9 @@ pub fn print_into(
 ) -> Result<(), PrintError> {
     let mut printer = Printer::new(out, &script.terms, dialect);
     printer.declared = clashing_declarations(script);
+    if script.commands.iter().any(|it| it.is_other("declare-sort RegLan ") || it.is_other("define-sort RegLan ")) {
+        printer.sorts = Dialect::SmtLib26;
+    }
     script.commands.iter().try_for_each(|command| printer.command(command, options))
 }
 
@@ -112,13 +115,15 @@ struct Printer<'a> {
     dialect: Dialect,
     /// What the script declares although operators are spelled so: such an operator cannot be printed.
     declared: Vec<Symbol>,
+    /// The dialect of the names of sorts. A script's own `RegLan` keeps its name.
+    sorts: Dialect,
     /// What of a term is still to be printed, innermost last.
     stack: Vec<Piece>,
 }
 
 impl<'a> Printer<'a> {
     fn new(out: &'a mut String, terms: &'a Terms, dialect: Dialect) -> Self {
-        Printer { out, terms, dialect, declared: Vec::new(), stack: Vec::with_capacity(32) }
+        Printer { out, terms, dialect, declared: Vec::new(), sorts: dialect, stack: Vec::with_capacity(32) }
     }
 
     fn command(&mut self, command: &Command, options: &PrintOptions) -> Result<(), PrintError> {
@@ -242,12 +247,8 @@ impl<'a> Printer<'a> {
     }
 
     fn sort(&mut self, sort: Sort) {
-        use fmt::Write as _;
-        if let Some(name) = sort.built_in_name() {
-            return self.out.push_str(name);
-        }
-        // Writing to a string cannot fail.
-        let _ = write!(self.out, "{sort}");
+        let text = sort.built_in_name().map_or_else(|| Cow::Owned(sort.to_string()), Cow::Borrowed);
+        self.out.push_str(&with_regex_sort(&text, self.sorts));
     }
 
     fn numeral(&mut self, mut value: u32) {

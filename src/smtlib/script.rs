@@ -70,11 +70,27 @@ pub enum Command {
 }
 
 impl Command {
+    /// Whether it is kept as text, and its name begins with these letters.
+    pub(crate) fn is_other(&self, name: &str) -> bool {
+        matches!(self, Command::Other(text) if text.as_str().trim_start_matches('(').trim_start().starts_with(name))
+    }
+
+    /// Whether it is Z3's `check-sat` with a tactic.
+    pub(crate) fn has_tactic(&self) -> bool {
+        self.is_other("check-sat-using")
+    }
+
+    /// Whether it asks for an answer.
+    pub(crate) fn is_query(&self) -> bool {
+        matches!(self, Command::CheckSat | Command::CheckSatAssuming(_)) || self.has_tactic()
+    }
+
     /// What the command sets `:global-declarations` to, if it sets that option: whether declarations outlast `pop`.
     pub fn sets_global_declarations(&self) -> Option<bool> {
         let Command::Other(text) = self else { return None };
         let mut words = text.as_str().trim_matches(['(', ')']).split_ascii_whitespace();
-        (words.next()? == "set-option" && words.next()? == ":global-declarations").then(|| words.next() == Some("true"))
+        (words.next()? == "set-option" && [":global-declarations", ":global-decls"].contains(&words.next()?))
+            .then(|| words.next() == Some("true"))
     }
 
     /// The terms that the command holds, in order.
@@ -159,11 +175,15 @@ impl Script {
             .any(|command| matches!(command, Command::Other(text) if text.as_str().starts_with("(declare-datatype")))
     }
 
+    /// The positions of the commands that ask for an answer.
+    pub(crate) fn queries(&self) -> impl DoubleEndedIterator<Item = usize> + '_ {
+        (0..self.commands.len()).filter(|&position| self.commands[position].is_query())
+    }
+
     /// Whether the script asks more than one question, or pushes and pops.
     pub fn is_incremental(&self) -> bool {
-        let asks = |command: &&Command| matches!(command, Command::CheckSat | Command::CheckSatAssuming(_));
         self.commands.iter().any(|command| matches!(command, Command::Push(_) | Command::Pop(_)))
-            || self.commands.iter().filter(asks).count() > 1
+            || self.queries().nth(1).is_some()
     }
 
     /// Symbols and literals of all terms, a shared subterm counted each time that it occurs; saturates.

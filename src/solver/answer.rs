@@ -83,6 +83,8 @@ fn names_a_symbol(line: &str) -> bool {
         .any(|words| line.contains(words))
 }
 
+/// What CVC4 and cvc5 say before they abort at their own time limit.
+const OWN_TIMEOUT: &str = " interrupted by timeout";
 /// The message of an answer that is not there.
 const MUTE: &str = "printed no answer";
 
@@ -95,11 +97,11 @@ impl Answer {
         CRASH_MESSAGES
     }
 
-    /// Reads `run` as an answer. The last check-sat counts ([`check_sat_answers`] lists all).
+    /// Reads `run` as an answer. Of several queries the first undecided one counts, else the last ([`check_sat_answers`] lists all).
     ///
     /// A script that asks nothing is none of it ([`Self::to_no_question`]). The rules, first match first: an interrupt; a message of a failed model check; a rejection, unless it is a message of
     /// memory or of a crash in the words of an error; memory; a message of a crash; time; a kill, or a signal to end, that is not ours; too much output, or too many processes; a
-    /// signal; the last answer printed. What stands in literals and names that the solver prints, of a model, is no message. Rejection
+    /// signal; the answers printed. What stands in literals and names that the solver prints, of a model, is no message. Rejection
     /// precedes memory and time because a rejected script must never pass for a slow one, and an output that was not kept
     /// whole is no answer, because an error may be in what was dropped.
     pub fn of(run: &Run) -> Answer {
@@ -133,7 +135,10 @@ impl Answer {
             return Answer::MemoryOut;
         }
         if let Some(line) = containing(&crashes) {
-            return Answer::Crash(message(line));
+            return Answer::Crash(message(&crash::whole_message(lines().skip_while(|other| *other != line))));
+        }
+        if containing(&[OWN_TIMEOUT]).is_some() {
+            return Answer::Timeout;
         }
         match (run.stopped, run.exit) {
             (Some(Stopped::Cpu | Stopped::Wall), _) => Answer::Timeout,
@@ -143,7 +148,7 @@ impl Answer {
             (Some(Stopped::Threads), _) => Answer::Unknown("too many processes".to_owned()),
             _ if run.truncated => Answer::Unknown("too much output to read whole".to_owned()),
             (_, Exit::Signal(signal)) => Answer::Crash(format!("signal {signal}")),
-            (_, Exit::Code(code)) => match check_sat_answers(run).pop() {
+            (_, Exit::Code(code)) => match of_all(check_sat_answers(run)) {
                 Some(answer) => answer,
                 None if code == 0 && stdout.trim().is_empty() => Answer::Rejected(mute(&stderr)),
                 None if code == 0 => Answer::Unknown("no answer".to_owned()),
@@ -304,6 +309,19 @@ fn mute(stderr: &str) -> String {
 /// The beginning of a message.
 fn message(line: &str) -> String {
     line[..line.floor_char_boundary(MESSAGE_BYTES)].to_owned()
+}
+
+/// One answer for all queries of a script: a solver has only solved it if it has decided each.
+fn of_all(mut answers: Vec<Answer>) -> Option<Answer> {
+    let (count, Some(open)) = (answers.len(), answers.iter().position(|answer| !answer.is_solved())) else {
+        return answers.pop();
+    };
+    Some(match answers.swap_remove(open) {
+        Answer::Unknown(reason) if count > 1 => {
+            Answer::Unknown(format!("query {} of {count}: {reason}", open + 1).trim_end_matches(": ").to_owned())
+        }
+        answer => answer,
+    })
 }
 
 #[cfg(test)]

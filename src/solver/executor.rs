@@ -14,9 +14,6 @@ pub(super) use check::fastest;
 
 use super::process::{Command, Interrupt, Limits, Pause, ProcessError, Run, SCRIPT, Scratch, run_pausing};
 
-/// The log's target for the line that says why a solver gets no fork server. Users see it unless they ask for quiet.
-pub(crate) const NOTE: &str = "executor";
-
 /// Runs a solver's command on a script.
 pub(super) trait Executor: Debug + Send + Sync + RefUnwindSafe {
     /// Runs `command` in a scratch folder in which `script` is the file [`SCRIPT`]. Every limit holds, and no process of the
@@ -52,6 +49,14 @@ impl Executor for NewProcess {
     fn execute(&self, task: Task<'_>, limits: &Limits, interrupt: &Interrupt) -> Result<Run, ProcessError> {
         let scratch = task.scratch()?;
         let mut command = task.command.in_folder(scratch.path());
+        // Z3 5.1 takes any argument with a slash for the script, so a link leads to the trace's pipe.
+        for argument in &mut command.arguments {
+            if let Some(number) = argument.to_str().and_then(|it| it.strip_prefix("trace_file_name=/dev/fd/"))
+                && std::os::unix::fs::symlink(format!("/dev/fd/{number}"), scratch.path().join("trace")).is_ok()
+            {
+                *argument = "trace_file_name=trace".into();
+            }
+        }
         if task.writes_coverage {
             // Before the command's own variables, which may say otherwise.
             command.environment.insert(0, ("GCOV_PREFIX".into(), scratch.path().into()));

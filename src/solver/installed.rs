@@ -1,5 +1,6 @@
 //! A solver ready to run: a profile at one version, found on this machine.
 
+mod demands;
 mod same_file;
 
 use std::ffi::OsString;
@@ -7,6 +8,7 @@ use std::os::fd::{OwnedFd, RawFd};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+pub(crate) use demands::SAFE_MODE;
 pub use same_file::is_same_file;
 
 use super::answer::Answer;
@@ -33,6 +35,7 @@ pub struct Solver {
     /// Folders of the shared libraries that it needs, besides the system's.
     libraries: Vec<PathBuf>,
     executor: Arc<dyn Executor>,
+    known_commands: Arc<demands::KnownCommands>,
 }
 
 /// How one run differs from the plain one.
@@ -81,7 +84,15 @@ impl Solver {
     /// A solver from what is known of it.
     pub(super) fn new(spec: SolverSpec, profile: Profile, installed: Installed) -> Self {
         let Installed { executable, version, libraries } = installed;
-        Solver { spec, profile, version, executable, libraries, executor: Arc::new(NewProcess) }
+        Solver {
+            spec,
+            profile,
+            version,
+            executable,
+            libraries,
+            executor: Arc::new(NewProcess),
+            known_commands: Arc::default(),
+        }
     }
 
     /// The same solver for screening: its runs are children of a fork server, if a check shows that they behave as new
@@ -247,7 +258,7 @@ impl Solver {
             Some(text) if run.stopped != Some(Stopped::Interrupted) => Answer::Ignored(text.clone()),
             _ => Answer::with_crashes(&run, &self.profile.crashes),
         };
-        Ok((if asks(text) { answer } else { answer.to_no_question() }, run))
+        Ok((if asks(text) { self.within_own_limit(answer, text, &run) } else { answer.to_no_question() }, run))
     }
 }
 
@@ -259,7 +270,7 @@ impl Solver {
 
     /// The run on a script as it is asked.
     pub(super) fn task<'a>(&self, script: &'a str, options: RunOptions) -> Task<'a> {
-        let command = self.command_with(Path::new(SCRIPT), options);
+        let command = self.command_for(script, Path::new(SCRIPT), options);
         Task { command, script, writes_coverage: self.profile.instrumented.is_some(), pause: None }
     }
 

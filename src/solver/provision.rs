@@ -163,7 +163,14 @@ pub fn find(spec: &SolverSpec, profiles: &Profiles, cache: &Cache) -> Result<Sol
         Source::Path { path } => record::probe(&profile, &search(path)?, Vec::new())?,
         Source::Pypi { package, release, launcher } => {
             let folder = pypi::place(cache, package, &fill(release, &version));
-            let is_current = launcher.is_none_or(|launcher| launcher::is_current(&folder, launcher));
+            // An upgrade of this program may bring another launcher, and must not make an installed solver missing.
+            let renewed = || {
+                let setup =
+                    Setup { profiles, cache, progress: Arc::new(|_| {}), interrupt: &Interrupt::new(), jobs: 1 };
+                record::load(&folder, &profile).is_some()
+                    && pypi::provide(&setup, package, &fill(release, &version), *launcher, &profile).is_ok()
+            };
+            let is_current = launcher.is_none_or(|launcher| launcher::is_current(&folder, launcher) || renewed());
             record::load(&folder, &profile).filter(|_| is_current).ok_or_else(missing)?
         }
         Source::Debian { packages, .. } => {

@@ -49,6 +49,7 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
     }
     if let Some(summary) = &summary {
         told.evaluations = summary.evaluations;
+        told.front = summary.front_size;
         told.solver_seconds = summary.solver_core_seconds;
     }
     Ok(Standing {

@@ -12,7 +12,7 @@ use std::time::{Duration, SystemTime};
 use serde::Serialize;
 
 use crate::record::{RecordError, RunDirectory, version};
-use crate::smtlib::printer::first_assertion;
+use crate::smtlib::printer::assertions_in_brief;
 
 pub use folders::find;
 pub use page::page_of;
@@ -170,6 +170,6 @@ fn since(moment: SystemTime) -> Duration {
 fn newest(scripts: impl Iterator<Item = PathBuf>) -> Option<Newest> {
     let (at, file) = scripts.filter_map(|path| Some((written(&path)?, path))).max()?;
     let text = fs::read_to_string(&file).ok()?;
-    let assertion = first_assertion(&text).to_owned();
+    let assertion = assertions_in_brief(&text);
     Some(Newest { assertion, file, seconds_ago: since(at).as_secs() })
 }

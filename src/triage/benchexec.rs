@@ -4,8 +4,10 @@
 
 use std::time::Duration;
 
-use crate::oracle::performance::Confirmed;
+use crate::oracle::performance::{Confirmed, Step};
+use crate::shell::words;
 use crate::solver::answer::Answer;
+use crate::solver::installed::SAFE_MODE;
 
 /// The benchmark definition, beside the list of defects.
 pub const BENCHMARK: &str = "benchexec.xml";
@@ -19,10 +21,13 @@ pub const PROPERTY_TEXT: &str = "The script is satisfiable: `true` is `sat`, `fa
 
 /// The task definition of a defect whose script is in the file `input` beside it: what the reference answers is expected.
 pub fn task(input: &str, confirmed: &Confirmed) -> String {
-    let verdict = confirmed.answer == Answer::Sat;
+    let verdict = confirmed
+        .verification
+        .is_verified()
+        .then(|| format!("    expected_verdict: {}\n", confirmed.answer == Answer::Sat));
     format!(
-        "format_version: \"2.0\"\ninput_files: \"{input}\"\nproperties:\n  - property_file: ../../{PROPERTY}\n    \
-         expected_verdict: {verdict}\n"
+        "format_version: \"2.0\"\ninput_files: \"{input}\"\nproperties:\n  - property_file: ../../{PROPERTY}\n{}",
+        verdict.unwrap_or_default()
     )
 }
 
@@ -30,6 +35,28 @@ pub fn task(input: &str, confirmed: &Confirmed) -> String {
 ///
 /// BenchExec itself knows `z3`; of other families it needs a module of that name.
 pub fn benchmark(family: &str, limit: Duration, memory_bytes: u64) -> String {
+    benchmark_with(family, &[], limit, memory_bytes)
+}
+
+/// The target's arguments in these confirmations, with those that only some scripts need.
+pub(crate) fn arguments<'a>(confirmations: impl Iterator<Item = &'a Confirmed>) -> Vec<String> {
+    let mut all = Vec::new();
+    for run in confirmations.flat_map(|it| &it.runs).filter(|run| run.step == Step::Confirm(0)) {
+        if let Some([_program, arguments @ .., _script]) = words(&run.command).as_deref() {
+            let new: Vec<String> =
+                arguments.iter().filter(|it| *it != SAFE_MODE && !all.contains(*it)).cloned().collect();
+            all.extend(new);
+        }
+    }
+    all
+}
+
+/// As [`benchmark`], for a target that has these arguments.
+pub(crate) fn benchmark_with(family: &str, arguments: &[String], limit: Duration, memory_bytes: u64) -> String {
+    let option = |word: &String| {
+        format!("  <option>{}</option>\n", word.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;"))
+    };
+    let options: String = arguments.iter().map(option).collect();
     // A user's profile may have any name; that of a module is a word.
     let word = |c: char| c.is_ascii_alphanumeric() || c == '_';
     let tool = if family.starts_with("z3") { "z3".to_owned() } else { family.chars().filter(|c| word(*c)).collect() };
@@ -38,7 +65,7 @@ pub fn benchmark(family: &str, limit: Duration, memory_bytes: u64) -> String {
         r#"<?xml version="1.0"?>
 <!DOCTYPE benchmark PUBLIC "+//IDN sosy-lab.org//DTD BenchExec benchmark 1.9//EN" "https://www.sosy-lab.org/benchexec/benchmark-1.9.dtd">
 <benchmark tool="{tool}" timelimit="{seconds} s" memlimit="{megabytes} MB" cpuCores="1">
-  <rundefinition name="defects"/>
+{options}  <rundefinition name="defects"/>
   <tasks name="defects">
     <include>clusters/*/{TASK}</include>
   </tasks>

@@ -2,18 +2,18 @@
 //!
 //! Only what was measured is said: a field that was not measured says that.
 
+mod regression;
 mod tracker;
 
 use std::fmt::Write;
 
 use super::report::Defect;
 use crate::markdown::{code, fenced, plain};
-use crate::matrix::{Cell, Matrix, Verdict};
+use crate::matrix::{Cell, Matrix};
 use crate::oracle::candidate::Failing;
 use crate::oracle::machine::Machine;
 use crate::oracle::performance::{Confirmed, RunRow, Step};
 use crate::oracle::verification::Verification;
-use crate::solver::profile::{SolverSpec, Version};
 
 /// Instances of more bytes than this are to be attached.
 const MOST_INLINE: usize = 8 << 10;
@@ -44,8 +44,13 @@ impl Issue<'_> {
     /// What happens, and how sure it is.
     fn description(&self) -> String {
         let Confirmed { target, reference, answer, failing, profile, settings, .. } = self.confirmed;
+        let (failed, limit) = (profile.slow + profile.gave_up, self.confirmed.seed_limit_seconds());
+        let seeds = match profile.seeds {
+            0 => String::new(),
+            all => format!("; with {failed} of {all} other random seeds it comes to no answer in {limit} s either"),
+        };
         let mut text = format!(
-            "{target} {} in {} of {} runs; with {} of {} other random seeds it comes to no answer in {} s either.",
+            "{target} {} in {} of {} runs{seeds}.",
             match failing {
                 Failing::Slow =>
                     format!("gives no answer within {} s of CPU time", settings.confirm_limit.as_secs_f64()),
@@ -53,9 +58,6 @@ impl Issue<'_> {
             },
             settings.runs,
             settings.runs,
-            profile.slow + profile.gave_up,
-            profile.seeds,
-            self.confirmed.seed_limit_seconds(),
         );
         let why = match &self.confirmed.verification {
             Verification::ModelEvaluated { .. } => {
@@ -63,6 +65,9 @@ impl Issue<'_> {
             }
             Verification::ModelChecked { by, .. } => format!(", and {by} agrees on its model"),
             Verification::ModelCheckedItself { by } => format!(", and checks its model itself ({by})"),
+            unverified if !unverified.is_verified() => {
+                "; this answer is unverified, because no other solver decided the script".to_owned()
+            }
             Verification::Agreed { by } => format!(", and so does {by}"),
         };
         let _ = write!(text, " {reference} answers `{}`{why}.", answer.name());
@@ -100,31 +105,18 @@ impl Issue<'_> {
         format!("`{}`, for which {reference} takes {:.3} s at most", answer.name(), took.fold(0.0, f64::max))
     }
 
-    /// What it was reduced from, since when it is slow, and what other versions make of it.
+    /// What it was reduced from, and what other versions make of it.
     fn context(&self) -> String {
         let mut text = match self.defect.members.first().map(|member| member.found.bytes) {
             Some(bytes) if bytes > self.defect.instance.len() => format!("Reduced from {bytes} bytes."),
             _ => "No smaller script was found that shows this.".to_owned(),
         };
-        if let Some(Regression { last_good: Some(good), first_bad, .. }) = self.regression() {
-            let _ =
-                write!(text, " Regression range: {good} answers, {first_bad} is the next version tried that is slow.");
-        }
         let others: Vec<_> =
             self.asked().map(|(name, cell)| format!("{name} {} ({:.2} s)", cell.result, cell.seconds)).collect();
         if !others.is_empty() {
             let _ = write!(text, " Other solvers and versions, one run each: {}.", others.join(", "));
         }
         plain(&text)
-    }
-
-    fn theory(&self) -> &'static str {
-        match self.logic {
-            Some("QF_S" | "QF_SLIA") => "Strings",
-            Some("QF_BV" | "QF_UFBV") => "Bit-vectors (QF_BV)",
-            Some("QF_ABV" | "QF_AUFBV") => "Arrays",
-            _ => "Other/Unknown",
-        }
     }
 
     fn target_row(&self) -> Option<&RunRow> {
@@ -140,28 +132,6 @@ impl Issue<'_> {
         code(self.target_row().map_or("", |row| &row.command))
     }
 
-    /// What older versions of the target say of it; none if no older one was asked.
-    fn regression(&self) -> Option<Regression> {
-        let target = SolverSpec::parse(&self.confirmed.target).ok()?;
-        let parsed = |name: &str| SolverSpec::parse(name).ok().filter(|spec| spec.options == target.options);
-        let mut older: Vec<(Version, &Cell)> = self
-            .asked()
-            .filter_map(|(name, cell)| Some((parsed(name).filter(|spec| spec.name == target.name)?.version?, cell)))
-            .filter(|(version, _)| target.version.as_ref().is_some_and(|ours| version < ours))
-            .collect();
-        older.sort_by(|(a, _), (b, _)| a.cmp(b));
-        let last_good = older.iter().rfind(|(_, cell)| cell.verdict == Verdict::Answers);
-        let mut after = older.iter().filter(|(version, _)| last_good.is_none_or(|(good, _)| version > good));
-        let first_bad = after.find(|(_, cell)| cell.verdict == Verdict::Slow).map(|(version, _)| version);
-        let first_bad = first_bad.or(target.version.as_ref())?.to_string();
-        let asked: Vec<_> = older.iter().map(|(version, _)| version.as_str()).collect();
-        (!asked.is_empty()).then(|| Regression {
-            last_good: last_good.map(|(version, cell)| format!("{} ({:.2} s)", version.as_str(), cell.seconds)),
-            first_bad,
-            asked: asked.join(", "),
-        })
-    }
-
     /// Other solvers and versions that were asked.
     fn asked(&self) -> impl Iterator<Item = (&str, &Cell)> {
         self.versions.into_iter().flat_map(|matrix| {
@@ -171,22 +141,12 @@ impl Issue<'_> {
     }
 }
 
-/// What older versions say.
-struct Regression {
-    /// The newest that answers, and how soon.
-    last_good: Option<String>,
-    /// The oldest after it that is slow: the target's, if no other is.
-    first_bad: String,
-    /// All that were asked.
-    asked: String,
-}
-
 #[cfg(test)]
 mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::matrix::{Measure, Row};
+    use crate::matrix::{Measure, Row, Verdict};
     use crate::triage::report::tests::untried;
 
     fn confirmed(target: &str) -> Confirmed {
@@ -262,22 +222,22 @@ mod tests {
     #[test]
     fn what_was_not_measured_is_not_claimed() {
         let silent = issue("z3@5.4.1", "z3", None);
-        assert!(silent.contains("### Is this a regression?\n\nI don't know\n"), "{silent}");
+        assert!(silent.contains("Is this a regression? I don't know"), "{silent}");
         assert!(silent.contains("no older version was asked"), "{silent}");
         // Of other solvers, of newer versions and of the same with options nothing follows.
         let others =
             matrix(&[("cvc5@1.0.3", Some(0.1)), ("z3@6.0", Some(0.1)), ("z3@4.8.5 smt.arith.solver=2", Some(0.1))]);
-        assert!(issue("z3@5.4.1", "z3", Some(&others)).contains("regression?\n\nI don't know\n"));
+        assert!(issue("z3@5.4.1", "z3", Some(&others)).contains("regression? I don't know"));
         let always = issue("z3@5.4.1", "z3", Some(&matrix(&[("z3@4.12.2", None), ("z3@4.8.5", None)])));
         assert!(always.contains("I don't know"), "{always}");
         assert!(always.contains("none of 4.8.5, 4.12.2"), "{always}");
-        assert!(!always.contains("Regression range"), "{always}");
+        assert!(!always.contains("Last working"), "{always}");
     }
 
     #[test]
     fn a_regression_range_begins_at_the_last_version_that_answers() {
         let versions = matrix(&[("cvc5@1.0.3", None), ("cvc5@1.3.4", Some(0.1))]);
         let text = issue("cvc5@1.4.2", "cvc5", Some(&versions));
-        assert!(text.contains("Regression range: 1.3.4 (0.10 s) answers, 1.4.2 is the next"), "{text}");
+        assert!(text.contains("Yes. Last working version: 1.3.4 (0.10 s); 1.4.2 is the next"), "{text}");
     }
 }

@@ -199,6 +199,7 @@ impl Defect {
         match (&self.confirmed, &self.not_confirmed) {
             (None, _) if self.confirmed_by_run => "by the run",
             (None, None) => "not tried",
+            (Some(Known::Now(confirmed)), _) if confirmed.profile.seeds == 0 && self.severity.class == 3 => "confirmed",
             _ => self.severity.label(),
         }
     }

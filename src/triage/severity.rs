@@ -2,18 +2,20 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::oracle::candidate::Failing;
 use crate::oracle::performance::Confirmed;
 use crate::oracle::profile::Stability;
+use crate::solver::answer::Answer;
 
 /// What decides a defect's place. Fields stand in the order of their weight.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Severity {
-    /// 3: confirmed, slow on nearly every random seed. 2: confirmed, but some seeds answer. 1: confirmed, and the target
-    /// gives up (`unknown`) on nearly every seed. 0: not confirmed.
+    /// 3: confirmed, slow on nearly every seed that was tried. 2: confirmed, but some seeds answer. 1: confirmed, and the target
+    /// gives up (`unknown`). 0: not confirmed.
     pub class: u8,
     /// Of the other versions of the target that were asked, how many are slow too.
     pub other_versions: usize,
-    /// The confirm limit over the reference's slowest run: how many times slower the target is, at least. 0 if not
+    /// The target's time over the reference's slowest run: how many times slower the target is, at least. 0 if not
     /// confirmed.
     pub ratio: f64,
     /// The complexity of the reduced form: a small one is worth more.
@@ -55,6 +57,7 @@ impl Severity {
 
 fn class_of(confirmed: &Confirmed) -> u8 {
     match confirmed.profile.stability {
+        _ if confirmed.failing == Failing::GivesUp => 1,
         Stability::Stable => 3,
         Stability::SeedSensitive => 2,
         Stability::GivesUp => 1,
@@ -67,7 +70,9 @@ fn ratio_of(confirmed: &Confirmed) -> f64 {
     use crate::oracle::performance::Step;
     let reference = confirmed.runs.iter().filter(|row| matches!(row.step, Step::Reference(_)));
     let slowest = reference.map(|row| row.timed.cpu_seconds).fold(0.001, f64::max);
-    confirmed.settings.confirm_limit.as_secs_f64() / slowest
+    let ended =
+        confirmed.runs.iter().filter(|row| matches!(row.step, Step::Confirm(_)) && row.timed.answer != Answer::Timeout);
+    ended.map(|row| row.timed.cpu_seconds).fold(confirmed.settings.confirm_limit.as_secs_f64(), f64::min) / slowest
 }
 
 #[cfg(test)]

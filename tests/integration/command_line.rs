@@ -30,7 +30,8 @@ fn text(path: &Path) -> &str {
 
 /// One line that starts with `error:` and holds all of `words`.
 fn assert_one_clear_line(stderr: &str, words: &[&str]) {
-    let is_note = |line: &str| line.trim().is_empty() || line.contains("gets no fork server");
+    let is_note =
+        |line: &str| line.trim().is_empty() || line.starts_with("note: ") || line.contains("gets no fork server");
     let errors: Vec<&str> = stderr.lines().filter(|line| !is_note(line)).collect();
     assert_eq!(errors.len(), 1, "one line: {stderr}");
     for word in words {

@@ -5,6 +5,7 @@ pub(crate) mod experiment;
 pub(crate) mod faults;
 pub(crate) mod findings;
 pub(crate) mod fixture;
+pub(crate) mod folder;
 pub(crate) mod gcov;
 pub(crate) mod installed;
 pub(crate) mod own_process;

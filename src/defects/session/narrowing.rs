@@ -7,9 +7,11 @@ use crate::defects::masking::{masked, pieces, with_assertions};
 use crate::defects::signature::{Operators, Signature, is_specific};
 use crate::defects::store::Entry;
 use crate::known::{Numbers, neutralised};
+use crate::note;
 use crate::operator::declarations::assertion_indices;
 use crate::operator::normal::{OPENINGS, opened};
 use crate::oracle::OracleError;
+use crate::oracle::queries::stuck_query;
 use crate::reduce::property::{Judgement, Property, Rigour, Slow};
 use crate::smtlib::script::Script;
 
@@ -52,7 +54,18 @@ impl Session {
         slow: &Slow<'_>,
         work: &Work<'_>,
     ) -> Result<Result<Script, Dismissal>, OracleError> {
-        let found = &entry.found.script.0;
+        let whole = &entry.found.script.0;
+        let stuck = stuck_query(whole, (slow.target, slow.reference), slow.settings.limit, work.interrupt)?;
+        if let Some((query, _)) = &stuck {
+            work.meter.charge(slow.settings.limit.as_secs_f64());
+            note::once(&format!(
+                "{}: the target is stuck in query {} of {}",
+                entry.found.name,
+                query + 1,
+                whole.queries().count()
+            ));
+        }
+        let found = stuck.as_ref().map_or(whole, |(_, script)| script);
         let open = opened(found, &OPENINGS).filter(|open| open != found);
         let script = match open {
             Some(open) if looks_slow(slow, &open, work)? => open,

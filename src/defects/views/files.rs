@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::Duration;
 
-use super::{CLUSTERS, ISSUE, JSON, LIST, List, REPORT, REPORT_JSON, WITNESSES};
+use super::{CLUSTERS, ISSUE, JSON, LIST, List, REPORT, REPORT_JSON, WITNESSES, issues};
 use crate::defects::event::Dismissal;
 use crate::defects::store::Store;
 use crate::explain::FLAME_GRAPH;
@@ -12,10 +12,9 @@ use crate::oracle::evidence::{Instance, as_found};
 use crate::record::names::{INTERNAL_ERRORS, PATTERN, REDUCED};
 use crate::record::{INSTANCE, RecordError, internal_errors, read_json, rendered};
 use crate::solver::process::Limits;
+use crate::triage::benchexec;
 use crate::triage::cause::CauseReport;
-use crate::triage::issue::Issue;
 use crate::triage::known::Known;
-use crate::triage::{benchexec, variants};
 
 /// A script as it was found is shown in a report up to this many bytes. It lies beside the report in any case.
 const MOST_SHOWN: usize = 4096;
@@ -43,10 +42,10 @@ pub(super) fn of_defect(store: &Store, list: &List, index: usize) -> BTreeMap<St
     files.extend(defect.pattern.as_ref().map(|pattern| (PATTERN, pattern.text.clone())));
     files.extend(best.location.as_ref().and_then(|location| Some((FLAME_GRAPH, location.flame_graph()?))));
     if let Some(confirmed) = defect.confirmed.as_ref().and_then(Known::now) {
-        let (logic, versions) = (variants::logic_name(best.reported()), defect.versions.as_ref().and_then(Known::now));
-        let issue = Issue { defect, confirmed, machine: &setting.machine, family: &setting.family, logic, versions };
         let stuck = cause.function.as_ref().and(cause.location.as_ref()).map(|it| format!("\n#{}", it.markdown(false)));
-        files.push((ISSUE, issue.markdown() + "### Cause\n\n" + &cause.explanation() + &stuck.unwrap_or_default()));
+        files.extend(
+            issues::of_defect(store, list, index).map(|text| (ISSUE, text.markdown + &stuck.unwrap_or_default())),
+        );
         files.push((benchexec::TASK, benchexec::task(REDUCED, confirmed)));
     }
     let mut files: BTreeMap<String, String> = files.into_iter().map(|(name, text)| (name.to_owned(), text)).collect();
@@ -79,11 +78,14 @@ pub(crate) fn write_triage(store: &Store, list: &List, out: &Path) -> Result<(),
     if list.triage.defects.iter().any(|defect| defect.confirmed.is_some()) {
         let seconds = store.setting().conditions.confirm_limit_seconds;
         let limit = Duration::try_from_secs_f64(seconds).unwrap_or_default();
-        let benchmark = benchexec::benchmark(&store.setting().family, limit, Limits::cpu(seconds).memory_bytes);
+        let arguments = benchexec::arguments(list.triage.defects.iter().filter_map(|it| it.confirmed.as_ref()?.now()));
+        let benchmark =
+            benchexec::benchmark_with(&store.setting().family, &arguments, limit, Limits::cpu(seconds).memory_bytes);
         files.insert(benchexec::BENCHMARK.to_owned(), benchmark);
         files.insert(benchexec::PROPERTY.to_owned(), benchexec::PROPERTY_TEXT.to_owned());
     }
-    rendered::write(out, &files, &[benchexec::BENCHMARK, benchexec::PROPERTY])
+    files.extend(issues::combined(store, list).map(|text| (ISSUE.to_owned(), text)));
+    rendered::write(out, &files, &[ISSUE, benchexec::BENCHMARK, benchexec::PROPERTY])
 }
 
 /// The causes in the numbered folders of `defects/` or `clusters/`. Folders of formats 1 and 2 have none.

@@ -73,6 +73,8 @@ impl List {
     pub(super) fn json_of(&self, index: usize) -> Value {
         let mut json = serde_json::to_value(&self.triage.defects[index]).unwrap_or_default();
         json["cause"] = serde_json::to_value(&self.causes[index]).unwrap_or_default();
+        let confirmed = self.triage.defects[index].confirmed.as_ref().and_then(Known::now);
+        json["answer_verified"] = confirmed.map(|it| it.verification.is_verified()).into();
         json["stuck"] = self.causes[index].location.as_ref().map(crate::explain::Location::json).unwrap_or_default();
         json
     }

@@ -140,7 +140,8 @@ fn csv(table: &Table) -> String {
     for record in &table.records {
         drop(writer.write_record(record));
     }
-    String::from_utf8(writer.into_inner().unwrap_or_default()).unwrap_or_default()
+    String::from_utf8(crate::spreadsheet::without_formulas(&writer.into_inner().unwrap_or_default()))
+        .unwrap_or_default()
 }
 
 fn latex(table: &Table) -> String {

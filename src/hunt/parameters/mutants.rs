@@ -10,6 +10,7 @@ use crate::hunt::chains::{CHAIN, ChainSettings};
 use crate::operator::type_aware::classes::Classes;
 use crate::operator::type_aware::{Settings, Way};
 use crate::smtlib::operator_set::OperatorSet;
+use crate::text::{self, Syntax};
 
 /// Parameters of TypeFuzz, OpFuzz and FuzzChick.
 #[derive(Clone, Debug, Serialize, Deserialize, clap::Args)]
@@ -63,7 +64,9 @@ impl MutantParameters {
         let classes = match &self.exchange {
             Some(file) => {
                 let name = file.display().to_string();
-                let text = std::fs::read_to_string(file).with_context(|| format!("cannot read {name}"))?;
+                let bytes =
+                    std::fs::read(file).and_then(text::unpacked).with_context(|| format!("cannot read {name}"))?;
+                let text = text::cleaned(&bytes, &name, Syntax::SmtLib)?;
                 Some(Classes::read(&text, &name)?)
             }
             None => None,

@@ -53,7 +53,11 @@ fn print_row(row: &Row, output: &mut dyn Write) -> std::io::Result<()> {
         ("bytes", row.bytes.to_string()),
         ("trace_lines", optional(row.trace_lines.map(|lines| lines.to_string()))),
     ];
-    lines.iter().try_for_each(|(name, value)| writeln!(output, "  {name:<18} {value}"))
+    lines.iter().try_for_each(|(name, value)| writeln!(output, "  {name:<18} {value}"))?;
+    let mut answers = row.target_answers.iter().zip(&row.reference_answers).zip(1..);
+    answers.try_for_each(|((target, reference), query)| {
+        writeln!(output, "  query {query:<12} target {target}, reference {reference}")
+    })
 }
 
 /// Prints the totals for people.

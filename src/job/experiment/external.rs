@@ -190,7 +190,7 @@ mod tests {
 
     const INSTANCE: &str = "(assert true)\n(assert true)\n(check-sat)\n";
     /// A reducer that knows what comes out.
-    const KNOWS: &str = "echo '(assert true)' >\"$2\"; echo hm >&2; exit 3";
+    const KNOWS: &str = "echo '(check-sat)' >\"$2\"; echo hm >&2; exit 3";
 
     /// What comes of a reducer that is a shell script, of an instance in `root`, and what is recorded.
     fn reduced(root: &Path, reducer: &str, right: &Fake) -> (anyhow::Result<bool>, Option<External>) {
@@ -244,7 +244,7 @@ mod tests {
     fn a_reducer_may_change_its_input_and_leave_temporary_files_which_go_away() {
         let root = tempfile::tempdir().unwrap();
         // `reduced` looks at the instance.
-        let reducer = "echo '(assert true)' >\"$1\"; cp \"$1\" \"$2\"; touch \"$TMPDIR/left\" && echo \"$TMPDIR\" >&2";
+        let reducer = "echo '(check-sat)' >\"$1\"; cp \"$1\" \"$2\"; touch \"$TMPDIR/left\" && echo \"$TMPDIR\" >&2";
         let (ended, record) = reduced(root.path(), reducer, &Fake::Says(Answer::Sat));
         let record = record.unwrap();
         assert!(ended.unwrap() && record.succeeded && record.ended == "exit code 0", "{record:?}");

@@ -1,5 +1,8 @@
 //! What came of a run after its search, as its folders have it: of this process, or of an earlier one.
 
+use std::collections::BTreeMap;
+use std::path::Path;
+
 use crate::defects::views::LIST;
 use crate::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::job::recorded::recorded;
@@ -26,6 +29,7 @@ pub(in crate::job) fn recount(run: &RunDirectory, summary: &mut Summary) -> anyh
         let (config, environment) = recorded(root)?;
         let solvers =
             [label(&config.target, "target", &environment)?, label(&config.reference, "reference", &environment)?];
+        // The hunt of an older run has findings about helper solvers among the others.
         let is_own = |defect: &&Defect| defect.kind.is_wrong() && defect.solvers.iter().any(|it| solvers.contains(it));
         own = outcome.defects.iter().filter(is_own).count() as u64;
         aftermath.wrong_answers = Some(outcome.wrong_answers() as u64);
@@ -46,4 +50,22 @@ fn label(named: &str, role: &str, environment: &Environment) -> anyhow::Result<S
         spec.version = Some(solver.version.parse()?);
     }
     Ok(spec.to_string())
+}
+
+/// Whom the wrong results of a run's hunt are about, in words.
+pub(super) fn whose(root: &Path) -> Option<String> {
+    let outcome = read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT)).ok()??;
+    let (config, environment) = recorded(root).ok()?;
+    let target = label(&config.target, "target", &environment).ok()?;
+    let mut counts = BTreeMap::<&String, usize>::new();
+    for solver in outcome.defects.iter().filter(|it| it.like.is_none() && it.kind.is_wrong()).flat_map(|it| &it.solvers)
+    {
+        *counts.entry(solver).or_default() += 1;
+    }
+    let own = counts.remove(&target).map_or_else(|| "none".to_owned(), |count| count.to_string());
+    Some(
+        counts
+            .iter()
+            .fold(format!("{own} in your target"), |said, (solver, count)| format!("{said}, {count} in {solver}")),
+    )
 }

@@ -25,7 +25,7 @@ const HUNT_SHARE: f64 = 0.05;
 const LEAST_TRIAGE: Duration = Duration::from_mins(2);
 const LEAST_HUNT: Duration = Duration::from_mins(1);
 /// With less time than this left, nothing is begun.
-const TOO_LITTLE: Duration = Duration::from_secs(3);
+const TOO_LITTLE: Duration = Duration::from_secs(1);
 /// Of the time that is left after the search, the part that is kept for the hunt while there are suspects.
 const HUNT_OF_REST: f64 = 0.3;
 
@@ -195,7 +195,7 @@ mod tests {
 
     #[test]
     fn nothing_is_begun_for_which_too_little_is_left() {
-        let over = time(Some(Duration::from_secs(2)));
+        let over = time(Some(TOO_LITTLE / 2));
         assert!(over.for_triage(true).is_none() && over.for_hunt().is_none());
     }
 

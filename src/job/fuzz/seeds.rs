@@ -45,7 +45,10 @@ fn name_of(path: &Path, folder: &Path) -> String {
     let below = path.strip_prefix(folder).ok().filter(|rest| !rest.as_os_str().is_empty());
     let name = below.unwrap_or(Path::new(path.file_name().unwrap_or_default()));
     let name = if input::is_standard_input(path) { Path::new("standard-input") } else { name };
-    name.with_extension("smt2").to_string_lossy().replace('/', "%2F")
+    // `a.smt` and `a.smt2` may lie in one folder.
+    let has_other_ending = below.is_some() && name.extension().is_none_or(|it| it != "smt2");
+    let name = if has_other_ending { name.with_added_extension("smt2") } else { name.with_extension("smt2") };
+    name.to_string_lossy().replace('/', "%2F")
 }
 
 fn seed(path: &Path, fragment: &Fragment) -> anyhow::Result<Script> {

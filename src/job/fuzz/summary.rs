@@ -4,8 +4,10 @@ use std::io::Write;
 
 use super::Fuzzed;
 use crate::defects::views::{HAS_CAUSE, causes_in};
+use crate::hunt::outcome::names::HELPERS;
 use crate::job::instances::instances_in;
 use crate::number::counted;
+use crate::oracle::suspicion::Suspicion;
 use crate::record::format::{Aftermath, Summary};
 use crate::record::{DefectStore, names};
 use crate::shell::quote;
@@ -39,6 +41,10 @@ impl Fuzzed {
         lines.extend(self.list());
         lines.extend(self.learned());
         lines.extend(self.wrong_answers());
+        let helpers = self.root.join(names::HUNT).join(HELPERS);
+        lines.extend(
+            helpers.is_dir().then(|| format!("not counted: findings about helper solvers, see {}", helpers.display())),
+        );
         lines.push(self.result_set());
         lines.extend(self.trouble());
         lines.extend(self.next());
@@ -122,8 +128,17 @@ impl Fuzzed {
         let some = |count: &Option<u64>| count.filter(|count| *count > 0).map(|count| count as usize);
         let others = some(other_findings).map(|count| format!(", {}", counted(count, "other finding")));
         let alike = some(alike_findings).map(|count| format!(", {count} more probably the same as one of these"));
-        let unjudged = some(unjudged_suspects).map(|count| format!(", {} not judged", counted(count, "suspect")));
-        let rest = [others, alike, unjudged].into_iter().flatten().collect::<String>();
+        let unjudged = some(unjudged_suspects).map(|count| {
+            let mere = super::suspects::unjudged(&self.root)
+                .unwrap_or_default()
+                .iter()
+                .filter(|it| it.suspicion == Suspicion::UnseenModel)
+                .count();
+            let mere = if mere > 0 { format!(" ({mere} only a sat with an unchecked model)") } else { String::new() };
+            format!(", {} not judged{mere}", counted(count, "suspect"))
+        });
+        let whose = super::aftermath::whose(&self.root).map(|whose| format!(" ({whose})"));
+        let rest = [whose, others, alike, unjudged].into_iter().flatten().collect::<String>();
         Some(format!("hunt: {found}{rest}, see {}", self.root.join(hunt.as_ref()?).display()))
     }
 

@@ -57,7 +57,8 @@ pub(super) fn judge_suspects(
         defect.shape = format!("{:032x}", shape(&script));
     }
     let suspects = scripts(root, suspects, resolved.target_dialect)?;
-    let provers = provers(&config.target, &config.reference, &read_screening(root)?.further_references, profiles)?;
+    let (provers, helpers) =
+        provers(&config.target, &config.reference, &read_screening(root)?.further_references, profiles)?;
     let provers: Vec<&dyn Prover> = provers.iter().map(|prover| prover as &dyn Prover).collect();
     let Allowance { cpu, deadline, jobs } = allowance;
     let pool = rayon::ThreadPoolBuilder::new().num_threads(jobs.get()).build().context("cannot start threads")?;
@@ -72,15 +73,13 @@ pub(super) fn judge_suspects(
         bounds: Bounds::default(),
         seed: config.seed,
         before,
+        helpers,
         deadline,
     };
     let source = Themselves::new(&suspects);
     let (outcome, result) = hunted(&source, &provers, (&plan, &Screening::Off), keeping, &Unwatched, interrupt)?;
     result?;
-    let is_judged = |name: &String| {
-        outcome.tally.asked.contains_key(name) || outcome.defects.iter().any(|defect| defect.seed == *name)
-    };
-    let left = suspects.iter().filter(|(name, _)| !is_judged(name)).count();
+    let left = unjudged(root)?.len();
     if left > 0 && !interrupt.is_set() {
         say!("hunt: {} not judged, because the budget was used up", counted(left, "suspect"));
     }
@@ -125,23 +124,25 @@ fn scripts(root: &Path, rows: &[SuspectRow], dialect: Dialect) -> anyhow::Result
     rows.iter().map(read).collect()
 }
 
-/// Target and references, and whoever is installed to verify what they say.
+/// Target and references, and whoever is installed to verify what they say; and the names of those helpers.
 fn provers(
     target: &str,
     reference: &str,
     further: &[String],
     profiles: Option<&Path>,
-) -> anyhow::Result<Vec<InstalledProver>> {
+) -> anyhow::Result<(Vec<InstalledProver>, Vec<String>)> {
     let cache = Cache::locate()?;
     let known = known_profiles(profiles, &cache)?;
     let get = |name: &str| anyhow::Ok(find(&SolverSpec::parse(name)?, &known, &cache)?);
     let (target, reference) = (get(target)?, get(reference)?);
     let further = further.iter().filter(|name| *name != model_search::NAME).map(|name| get(name));
     let mut others = further.collect::<anyhow::Result<Vec<_>>>()?;
+    let mut helpers = Vec::new();
     for verifier in verifiers(&known, &cache, [&target, &reference]) {
         if !others.iter().any(|other| other.is_same_as(&verifier)) {
+            helpers.push(verifier.label());
             others.push(verifier);
         }
     }
-    Ok([target, reference].into_iter().chain(others).map(InstalledProver::new).collect())
+    Ok(([target, reference].into_iter().chain(others).map(InstalledProver::new).collect(), helpers))
 }

@@ -107,7 +107,10 @@ impl Asked {
         let recorded: Recorded = toml::from_str(&text).with_context(|| format!("{} is damaged", file.display()))?;
         let before = read_json::<Outcome>(&out.join(names::HUNT))?.unwrap_or_default();
         recorded.standard_input.iter().for_each(|text| input::restore_standard_input(text));
-        let seeds = seeds_of(&recorded.folder, &recorded.arguments)?;
+        let mut seeds = seeds_of(&recorded.folder, &recorded.arguments)?;
+        if seeds.fingerprint() != recorded.fingerprint {
+            seeds.keep_those_of_format_2(&recorded.arguments.seeds);
+        }
         ensure!(
             (seeds.count(), seeds.fingerprint()) == (recorded.files, recorded.fingerprint.clone()),
             "the seeds are not those that the hunt began with: {} files then, {} now, or others of other names",

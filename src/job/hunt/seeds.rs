@@ -8,13 +8,14 @@ use std::sync::{Mutex, PoisonError};
 use sha2::{Digest, Sha256};
 
 use crate::hunt::seeds::{Seeds, Unusable};
-use crate::job::input::{bytes, is_standard_input};
+use crate::job::input::{bytes, depends_on_dialect, is_standard_input};
 use crate::job::instances::scripts_at;
 use crate::number::counted;
 use crate::random::{choose_front, rng_for};
 use crate::smtlib::dialect::Dialect;
-use crate::smtlib::parser::{ParseOptions, decode, detect, parse};
+use crate::smtlib::parser::{ParseOptions, detect, parse};
 use crate::smtlib::script::Script;
+use crate::text::{self, Syntax};
 
 /// The most files whose literals are told to be read differently, one by one.
 const SHOWN_AMBIGUOUS: usize = 8;
@@ -97,6 +98,11 @@ impl SeedFiles {
         half_of(hash)
     }
 
+    /// Keeps the files that a hunt of format 2 has listed: the `named` ones, and those that end in `.smt2`.
+    pub(super) fn keep_those_of_format_2(&mut self, named: &[PathBuf]) {
+        self.paths.retain(|path| named.contains(path) || path.extension().is_some_and(|it| it == "smt2"));
+    }
+
     /// A random order of all, which `seed` decides.
     pub(super) fn shuffled(&self, seed: u64) -> Vec<usize> {
         let mut order: Vec<usize> = (0..self.paths.len()).collect();
@@ -148,16 +154,16 @@ impl Seeds for SeedFiles {
         let name = self.name(seed);
         let unreadable = Unusable::Unreadable;
         let bytes = bytes(&located(&self.folder, &self.paths[seed]))
+            .and_then(text::unpacked)
             .map_err(|error| unreadable(format!("cannot read {name}: {error}")))?;
-        let text = decode(bytes, &name).map_err(|error| unreadable(error.to_string()))?;
+        let text = text::cleaned(&bytes, &name, Syntax::SmtLib).map_err(|error| unreadable(error.to_string()))?;
         if text.trim().is_empty() {
             return Err(unreadable(format!("{name}: the file is empty")));
         }
         let dialect = detect(&text);
-        let parsed = |dialect| parse(&text, &name, &ParseOptions { dialect: Some(dialect) });
-        let script = parsed(dialect).map_err(|error| unreadable(error.to_string()))?;
-        let other = if dialect == Dialect::SmtLib26 { Dialect::SmtLib25 } else { Dialect::SmtLib26 };
-        if text.contains('\\') && parsed(other).is_ok_and(|read| read != script) {
+        let script = parse(&text, &name, &ParseOptions { dialect: Some(dialect) })
+            .map_err(|error| unreadable(error.to_string()))?;
+        if depends_on_dialect(&text) {
             self.ambiguous.lock().unwrap_or_else(PoisonError::into_inner).met.insert(seed, dialect);
         }
         Ok(script)

@@ -73,7 +73,7 @@ fn by_tactics(plain: &[SolverSpec], profiles: &Profiles) -> Vec<SolverSpec> {
 fn option_sets(file: Option<&Path>, solvers: &[SolverSpec]) -> anyhow::Result<OptionSets> {
     let Some(file) = file else { return Ok(OptionSets::default()) };
     let name = file.display().to_string();
-    let text = std::fs::read_to_string(file).with_context(|| format!("cannot read {name}"))?;
+    let text = crate::text::read_settings(file).with_context(|| format!("cannot read {name}"))?;
     Ok(OptionSets::read(&text, &name, solvers)?)
 }
 

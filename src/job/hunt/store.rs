@@ -9,25 +9,21 @@ use anyhow::Context;
 use super::defects::{Defects, Key};
 use super::small::Small;
 use super::watch::Watch;
-use super::written::written;
 use crate::exit::NotWritten;
 use crate::hunt::choices::Minimise;
 use crate::hunt::likeness::Likeness;
 use crate::hunt::outcome::{Defect, Outcome, names};
 use crate::hunt::plainest::{options, plainest};
-use crate::hunt::report::{Texts, markdown};
-use crate::hunt::witness::Witness;
+use crate::hunt::shown::Shown;
 use crate::hunt::{Ended, Found, InternalError, Keeper, Kept, State};
 use crate::isolate::isolated;
 use crate::job::place::remove_folder;
 use crate::operator::storm::Bounds;
 use crate::oracle::OracleError;
-use crate::oracle::correctness::{Finding, Kind, Truth, judge};
+use crate::oracle::each_query::Judge;
 use crate::oracle::prover::Prover;
-use crate::oracle::testimony::{CrashOn, Testimony};
 use crate::record::{internal_errors, names as record_names, write_atomically};
 use crate::smtlib::dialect::Dialect;
-use crate::smtlib::script::Script;
 use crate::solver::process::Interrupt;
 use crate::triage::cluster::shape;
 
@@ -52,6 +48,8 @@ pub(in crate::job) struct Keeping {
     pub(in crate::job) seed: u64,
     /// What an earlier hunt in this folder came to, which goes on.
     pub(in crate::job) before: Outcome,
+    /// Solvers that the user did not name, and that only verify answers.
+    pub(in crate::job) helpers: Vec<String>,
     /// When it has to end.
     pub(in crate::job) deadline: Option<Instant>,
 }
@@ -69,17 +67,6 @@ pub(super) struct Store<'a> {
     state: State,
     begun: Instant,
     saved: Option<Instant>,
-}
-
-/// What is said of a smallest instance.
-struct Judged {
-    /// Whether the finding is there still.
-    is_shown: bool,
-    finding: Finding,
-    testimonies: Vec<Testimony>,
-    witness: Option<Witness>,
-    /// CPU seconds of all solvers.
-    seconds: f64,
 }
 
 impl<'a> Store<'a> {
@@ -137,25 +124,19 @@ impl<'a> Store<'a> {
             self.defects.remember(key, index);
             return Ok(kept(small.seconds));
         }
-        let mut judged = self.judged(found, &small.script)?;
-        if !judged.is_shown && small.script != found.case.script && !self.interrupt.is_set() {
-            // It was shown within a shorter time, or once only.
-            let seconds = small.seconds + judged.seconds;
-            small = Small::not_at_all(&found.case.script, seconds, Some("the smaller one did not show it once more"));
-            judged = self.judged(found, &small.script)?;
-        }
-        let seconds = small.seconds + judged.seconds;
+        let shown = self.shown(found, &mut small)?;
+        let seconds = small.seconds;
         // One that was seen once must not hide one that can be repeated.
-        if let Some(index) = self.defects.known(&key).or(same_shape).filter(|_| !judged.is_shown) {
+        if let Some(index) = self.defects.known(&key).or(same_shape).filter(|_| shown.is_once()) {
             self.defects.repeat(index, found);
             return Ok(kept(seconds));
         }
         if self.interrupt.is_set() {
             small.note.get_or_insert_with(|| "perhaps not as small as it can be: the hunt was stopped".to_owned());
         }
-        let likeness = Likeness::of(found, &small.script);
+        let likeness = Likeness::of(found, shown.script());
         let like = self.defects.like(likeness.as_ref());
-        let defect = self.write(found, small, &judged, Marks { like, likeness, shape })?;
+        let defect = self.write(found, &shown, small.note, Marks { like, likeness, shape })?;
         let note = defect.size_note.as_ref().map(|note| format!(" ({note})")).unwrap_or_default();
         self.watch.say(&format!("{}: {}; {} bytes{note}", defect.number, defect.because, defect.bytes));
         self.defects.add(key, defect, found);
@@ -169,94 +150,46 @@ impl<'a> Store<'a> {
         prover.map_or(Dialect::SmtLib26, |prover| prover.dialect())
     }
 
-    /// The script with the question for a model, where that is what the solver is wrong about, so that a reader sees the
-    /// model, or the crash, without adding anything.
-    fn with_question(&self, finding: &Finding, script: &Script, testimonies: &[Testimony]) -> Option<Script> {
-        let guilty = finding.solvers.first()?;
-        let prover = self.provers.iter().find(|prover| prover.name() == guilty)?;
-        let crashes_on_model = || {
-            let testimony = testimonies.iter().find(|each| each.solver == *guilty);
-            testimony.is_some_and(|each| match each.crash() {
-                Some((_, CrashOn::Model)) => true,
-                Some((_, CrashOn::Once)) => each.form.model,
-                _ => false,
-            })
-        };
-        match finding.kind {
-            Kind::InvalidModel | Kind::SolutionUnsoundness => prover.asking_for_model(script),
-            Kind::Crash if crashes_on_model() => prover.asking_for_model(script),
-            _ => None,
-        }
+    fn judge(&self) -> Judge<'a> {
+        Judge { provers: self.provers, limit: self.keeping.limit, interrupt: self.interrupt }
     }
 
-    /// The solvers that were asked about an instance.
-    fn asked(&self, found: &Found) -> impl Iterator<Item = &'a dyn Prover> {
-        let was_asked = |prover: &&dyn Prover| found.testimonies.iter().any(|each| each.solver == prover.name());
-        self.provers.iter().copied().filter(was_asked)
-    }
-
-    /// What all solvers say of the smallest instance, and whether it shows the finding.
-    fn judged(&self, found: &Found, small: &Script) -> anyhow::Result<Judged> {
-        let witness = found.witness(self.provers).and_then(|witness| witness.carried_to(small));
-        let mut testimonies = Vec::new();
-        let asked: Vec<&dyn Prover> = self.asked(found).collect();
-        for prover in &asked {
-            match Testimony::of(*prover, small, self.keeping.limit, self.interrupt) {
-                Ok(testimony) => testimonies.push(testimony),
+    /// The finding on the small instance if all solvers were asked about that and it shows there; else as it was found.
+    fn shown<'f>(&self, found: &'f Found, small: &mut Small) -> anyhow::Result<Shown<'f>> {
+        for script in [&small.script, &found.case.script] {
+            match Shown::asked(found, script, self.judge(), &mut small.seconds) {
+                Ok(Some(shown)) => return Ok(shown),
+                Ok(None) => small.note = Some("not made small: the smaller one did not show it once more".to_owned()),
                 Err(OracleError::Interrupted) => break,
                 Err(error) => return Err(error.into()),
             }
         }
-        let seconds = testimonies.iter().map(Testimony::seconds).sum();
-        let is_asked = testimonies.len() == asked.len();
-        if !is_asked {
-            testimonies.clone_from(&found.testimonies);
+        small.note = Some("not made small: the hunt was stopped".to_owned());
+        Ok(Shown::as_found(found, self.provers))
+    }
+
+    /// Writes the first finding of each kind about a helper solver. It is neither reduced nor counted as a defect.
+    fn keep_apart(&self, found: &Found) -> anyhow::Result<()> {
+        let folder = self.keeping.out.join(names::HELPERS);
+        let name =
+            internal_errors::file_name(&format!("{}-{}", found.finding.programs().join("-"), found.finding.kind))
+                + ".md";
+        if folder.join(&name).exists() {
+            return Ok(());
         }
-        // What is said of the smallest instance, not of the one that it was found on.
-        let logic = small.logic();
-        let judged = |truth| {
-            let findings = judge(truth, logic.as_ref().map(|logic| logic.as_str()), &testimonies);
-            findings.into_iter().find(|each| found.finding.is_like(each))
-        };
-        let by_case = found.case.assignment.is_some() && witness.is_some();
-        let again = judged(if by_case { Truth::Satisfied } else { Truth::Unknown })
-            // The model of a solver that proved it satisfies the smallest instance, although the solver gives none for that.
-            .or_else(|| witness.as_ref().and_then(|_| judged(Truth::Satisfied)))
-            .filter(|again| !(again.kind == Kind::Crash && crashed_once(again, &testimonies)));
-        // Where an interrupt kept us from asking, nobody can say that it was not seen again.
-        let is_shown = again.is_some() || !is_asked;
-        let finding = match again {
-            // It has the kind of what is shown: another solver may say unsat to the smaller script.
-            Some(again) => again,
-            None if is_shown => found.finding.clone(),
-            None => not_again(found),
-        };
-        Ok(Judged { is_shown, finding, testimonies, witness, seconds })
+        fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
+        write(&folder, &name, &Shown::as_found(found, self.provers).page(self.provers, None)?)
     }
 
     /// Writes a defect's folder.
-    fn write(
-        &self,
-        found: &Found,
-        Small { script: small, note, .. }: Small,
-        judged: &Judged,
-        marks: Marks,
-    ) -> anyhow::Result<Defect> {
-        let Judged { is_shown, finding, testimonies, witness, .. } = judged;
+    fn write(&self, found: &Found, shown: &Shown<'_>, note: Option<String>, marks: Marks) -> anyhow::Result<Defect> {
         let number = format!("{:03}", self.defects.list().len() + 1);
         let folder = self.folder.join(&number);
         // What a hunt that was killed within a finding left.
         remove_folder(&folder)?;
         fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
-        let dialect = self.dialect(found);
-        // As the guilty solver is asked, so that the file shows the defect by itself.
-        let text = |script: &Script| written(script, dialect, finding.solvers.first());
-        let assignment = witness.as_ref().map(Witness::model).unwrap_or_default();
-        let seen = (!is_shown).then_some(found.testimonies.as_slice());
-        let shown = self.with_question(finding, &small, seen.unwrap_or(testimonies));
-        let shown_whole = self.with_question(&found.finding, &found.case.script, &found.testimonies);
-        let whole = text(shown_whole.as_ref().unwrap_or(&found.case.script))?;
-        let reduced = text(shown.as_ref().unwrap_or(&small))?;
+        let (finding, assignment) = (shown.finding(), shown.assignment());
+        let (whole, reduced) = (Shown::as_found(found, self.provers).text(self.provers)?, shown.text(self.provers)?);
         let defect = Defect {
             number,
             kind: finding.kind,
@@ -270,7 +203,7 @@ impl<'a> Store<'a> {
             seed: found.case.seed.clone(),
             instance: u64::from(found.case.number),
             times: 1,
-            once: !is_shown,
+            once: shown.is_once(),
             unfinished: false,
             like: marks.like,
             likeness: marks.likeness,
@@ -280,19 +213,17 @@ impl<'a> Store<'a> {
             bytes_before: whole.len(),
             size_note: note,
         };
-        let size_note = defect.size_note.as_deref();
-        let texts =
-            Texts { finding, instance: &reduced, assignment: &assignment, dialect, testimonies, seen, size_note };
+        // An interrupt must not lose the finding.
+        let page = shown.page(self.provers, defect.size_note.as_deref())?
+            + &shown.in_safe_mode(self.judge()).unwrap_or_default();
         write(&folder, names::INSTANCE, &whole)?;
         write(&folder, names::REDUCED, &reduced)?;
         if !assignment.is_empty() {
             write(&folder, "assignment.smt2", &assignment)?;
         }
-        write(&folder, names::REPORT, &markdown(found, &texts))?;
-        let mut json = serde_json::json!({ "defect": defect, "testimonies": testimonies });
-        if let Some(seen) = seen {
-            json["seen"] = serde_json::to_value(seen)?;
-        }
+        write(&folder, names::REPORT, &page)?;
+        let mut json = shown.json();
+        json["defect"] = serde_json::to_value(&defect)?;
         write(&folder, "finding.json", &serde_json::to_string_pretty(&json)?)?;
         Ok(defect)
     }
@@ -329,6 +260,9 @@ impl<'a> Store<'a> {
 
 impl Keeper<anyhow::Error> for Store<'_> {
     fn keep(&mut self, found: Found, left: Option<Duration>) -> anyhow::Result<Kept> {
+        if found.finding.solvers.iter().all(|solver| self.keeping.helpers.contains(solver)) {
+            return self.keep_apart(&found).map(|()| Kept::default());
+        }
         self.watch.minimising(Some(&found));
         let kept = self.kept(&found, left);
         self.watch.minimising(None);
@@ -356,45 +290,6 @@ struct Marks {
     shape: String,
 }
 
-/// Whether the solver that is wrong crashed once, and not when it was asked again.
-fn crashed_once(finding: &Finding, testimonies: &[Testimony]) -> bool {
-    let guilty = testimonies.iter().find(|each| finding.solvers.first() == Some(&each.solver));
-    guilty.and_then(Testimony::crash).is_some_and(|(_, on)| on == CrashOn::Once)
-}
-
-/// What is said of a finding that does not show when all are asked again.
-fn not_again(found: &Found) -> Finding {
-    let mut finding = found.finding.clone();
-    match finding.kind {
-        // It says so already.
-        Kind::Crash if crashed_once(&finding, &found.testimonies) => {}
-        // It crashed more than once when it was found.
-        Kind::Crash => finding.because += ", but not each time that it is asked",
-        _ => finding.because += ": seen once, and not when all were asked again",
-    }
-    finding
-}
-
 fn write(folder: &Path, name: &str, text: &str) -> anyhow::Result<()> {
     write_atomically(&folder.join(name), text.as_bytes()).context("the finding is lost")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::smtlib::parser::{ParseOptions, parse};
-
-    #[test]
-    fn an_instance_is_read_again_as_its_solver_reads_it() {
-        let read = |text: &str, dialect| parse(text, "test", &ParseOptions { dialect }).expect("a script");
-        for literal in ["\\u{41}\\u{5c}x41", "plain"] {
-            let text = format!("(declare-const a String)(assert (= a \"{literal}\"))(check-sat)");
-            let script = read(&text, Some(Dialect::SmtLib26));
-            for dialect in [Dialect::SmtLib25, Dialect::SmtLib26] {
-                let mut again = read(&written(&script, dialect, None).expect("it prints"), None);
-                again.commands.retain(|command| !matches!(command, crate::smtlib::script::Command::Other(_)));
-                assert_eq!(again, script, "{literal}, {dialect}");
-            }
-        }
-    }
 }

@@ -5,7 +5,7 @@ use anyhow::bail;
 use super::{Reduced, Workshop};
 use crate::oracle::OracleError;
 use crate::oracle::prover::{InstalledProver, Prover};
-use crate::reduce::property::Opposed;
+use crate::reduce::property::{Opposed, Rigour};
 
 impl Workshop<'_> {
     pub(super) fn keep_opposed(
@@ -16,10 +16,11 @@ impl Workshop<'_> {
         let args = self.args;
         let provers: Vec<&dyn Prover> = trusted.iter().map(|prover| prover as &dyn Prover).collect();
         let property = Opposed::new(target, provers, args.limit(), self.meter);
-        let truth = match property.truth(self.script, self.interrupt)? {
+        let (query, truth) = match property.truth_by(Rigour::Whole, self.script, self.interrupt)? {
             Ok(truth) => truth,
             Err(why) => bail!("{why}: there is nothing to keep{}", self.fault()),
         };
+        self.name_query(query);
         let property = property.with_status(args.keep_status.then(|| truth.clone()));
         let dialect = args.dialect.unwrap_or(target.dialect());
         let Some(reduction) = self.reduce(&property, dialect)? else { bail!("the solvers do not answer alike twice") };

@@ -79,7 +79,7 @@ impl Workshop<'_> {
     pub(super) fn summary(&self, kept: String, reduction: &Reduction) -> Summary {
         Summary {
             file: self.args.file.clone(),
-            kept,
+            kept: self.good.good.iter().fold(kept, |kept, good| format!("{kept}, {good} answers")),
             ended: reduction.ended,
             before: reduction.before,
             after: reduction.after,

@@ -51,7 +51,11 @@ impl Workshop<'_> {
         if settings.check_models && answer.answer == Answer::Sat {
             self.check_model_of_input(&first, reference)?;
         }
-        let seeds_of_input = match args.seeds {
+        let seeds = args.seeds.filter(|_| target.reacts_to_seed());
+        if seeds != args.seeds {
+            tracing::warn!("--seeds is ignored, because the search of {} hardly depends on its seed", target.name());
+        }
+        let seeds_of_input = match seeds {
             Some(seeds) => Some(first.slow_seeds(self.script, seeds, None, self.interrupt)?),
             None => None,
         };
@@ -75,7 +79,7 @@ impl Workshop<'_> {
         };
         let mut summary = self.summary(kept, &reduction);
         if reduction.ended != Ended::Interrupted {
-            summary.seeds = args.seeds;
+            summary.seeds = seeds;
             summary.slow_seeds_of_input = seeds_of_input;
             match self.judge_result(&property, &reduction.script, &mut summary) {
                 // The reduction is done: it is not lost because nobody waits for what else there is to know of it.
@@ -90,7 +94,7 @@ impl Workshop<'_> {
     /// limit.
     fn judge_result(&self, slow: &Slow<'_>, script: &Script, summary: &mut Summary) -> anyhow::Result<()> {
         self.console.status(&format!("{} bytes: confirming the result", summary.after.bytes));
-        if let Some(seeds) = self.args.seeds {
+        if let Some(seeds) = summary.seeds {
             summary.slow_seeds = Some(slow.slow_seeds(script, seeds, None, self.interrupt)?);
         }
         if slow.settings.check_models {

@@ -11,7 +11,7 @@ use crate::config::format_duration;
 use crate::console::say;
 use crate::defects::views::{CLUSTERS, JSON, LIST};
 use crate::defects::{Dismissal, Examine, Fact, Found, Session, Setting, Store, Stored, import};
-use crate::job::input::{parsed, read as read_text};
+use crate::job::input::{parsed, read as read_text, with_query};
 use crate::job::instances::{holds_defects, instances_of};
 use crate::job::known::add_known;
 use crate::job::patterns::known_at;
@@ -95,14 +95,18 @@ pub(super) fn inputs(args: &TriageRequest) -> anyhow::Result<Vec<(Found, Option<
     let (mut inputs, mut first) = (Vec::new(), HashMap::<u128, String>::new());
     for instance in instances_of(&args.inputs, true)? {
         let found = Found { name: instance.name, path: instance.path.display().to_string(), ..Found::default() };
-        inputs.push(match read_text(&instance.path).and_then(|text| Ok((parsed(&instance.path, &text)?, text))) {
-            Ok((script, text)) => {
-                let same = first.get(&canonical_hash(&script)).cloned().map(Dismissal::SameAs);
-                first.entry(canonical_hash(&script)).or_insert_with(|| found.name.clone());
-                (Found { text, script: Stored(script), ..found }, same)
-            }
-            Err(error) => (found, Some(Dismissal::Unfit(format!("{error:#}")))),
-        });
+        inputs.push(
+            match read_text(&instance.path)
+                .and_then(|text| Ok((with_query(&instance.path, parsed(&instance.path, &text)?)?, text)))
+            {
+                Ok((script, text)) => {
+                    let same = first.get(&canonical_hash(&script)).cloned().map(Dismissal::SameAs);
+                    first.entry(canonical_hash(&script)).or_insert_with(|| found.name.clone());
+                    (Found { text, script: Stored(script), ..found }, same)
+                }
+                Err(error) => (found, Some(Dismissal::Unfit(format!("{error:#}")))),
+            },
+        );
     }
     if first.is_empty() {
         let named: Vec<String> = args.inputs.iter().map(|input| input.display().to_string()).collect();

@@ -94,7 +94,7 @@ fn an_incremental_script_is_judged_question_by_question() {
     let mut wrong = testimony("wrong", &Answer::Sat, ModelVerdict::None);
     wrong.answers = ["sat", "unsat", "sat"].map(str::to_owned).to_vec();
     let findings = judge(Truth::Satisfied, None, std::slice::from_ref(&wrong));
-    assert!(findings[0].because.contains("unsat to question 2"), "{}", findings[0].because);
+    assert!(findings[0].because.contains("unsat to query 2"), "{}", findings[0].because);
     let mut other = wrong.clone();
     "other".clone_into(&mut other.solver);
     "sat".clone_into(&mut other.answers[1]);

@@ -133,7 +133,7 @@ fn a_second_reference_verifies_unsat_but_the_same_program_does_not() {
     let by_another = confirmed(&SLOW, &QUICK_UNSAT, &[&SAYS_UNSAT]);
     assert_eq!(by_another.verification, Verification::Agreed { by: "verifier".into() });
     let same = Fake { name: "reference --check-models", answer: QUICK_UNSAT.answer };
-    assert_eq!(refused(&SLOW, &QUICK_UNSAT, &[&same]).reason, Reason::Unverified);
+    assert!(!confirmed(&SLOW, &QUICK_UNSAT, &[&same]).verification.is_verified());
 }
 
 #[test]

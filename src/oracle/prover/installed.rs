@@ -57,8 +57,8 @@ impl InstalledProver {
 
     /// The command line as a reader can repeat it: the program's name, or the path of one that the user has somewhere, and the
     /// instance as `instance.smt2`.
-    fn command_line(&self, options: RunOptions) -> String {
-        let command = self.solver.command_with(Path::new("instance.smt2"), options);
+    fn command_line(&self, text: &str, options: RunOptions) -> String {
+        let command = self.solver.command_for(text, Path::new("instance.smt2"), options);
         let is_the_users = matches!(self.solver.profile.source, Source::Path { .. });
         let name = command.program.file_name().filter(|_| !is_the_users);
         let program = name.unwrap_or(command.program.as_os_str());
@@ -136,6 +136,13 @@ impl Prover for InstalledProver {
                 let reply = self.run(&question, additions, interrupt)?;
                 let form = Form { plain, model: additions == Additions::Model };
                 if !reply.timed.answer.is_refusal() {
+                    if let Some(ModelReply { reply: Reply { timed, .. }, .. }) = &refusal {
+                        let why = timed.answer.detail().splitn(2, ": ").last().unwrap_or_default();
+                        crate::note::once(&format!(
+                            "{} is asked without the script's options and tactics, which it refuses: {why}",
+                            self.name
+                        ));
+                    }
                     return Ok(ModelReply { reply, form });
                 }
                 if additions == Additions::None {
@@ -148,6 +155,18 @@ impl Prover for InstalledProver {
         }
         let reply = self.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
         Ok(ModelReply { reply, form: Form::default() })
+    }
+
+    fn reacts_to_seed(&self) -> bool {
+        self.solver.reacts_to_seed()
+    }
+
+    fn adapted(&self, script: &Script) -> Option<Script> {
+        written::adapted(script, &self.solver)
+    }
+
+    fn in_safe_mode(&self) -> Option<Box<dyn Prover>> {
+        Some(Box::new(InstalledProver::new(self.solver.in_safe_mode()?)))
     }
 
     fn checks_models(&self) -> bool {
@@ -174,8 +193,12 @@ impl InstalledProver {
         let Question { seed, check_model, script, limit } = *question;
         let incremental = script.is_incremental();
         let model = additions == Additions::Model;
-        let command = self.command_line(RunOptions { seed, check_model, model, incremental, ..RunOptions::default() });
-        let text = match written::text_for(script, &self.solver) {
+        let text = written::text_for(script, &self.solver);
+        let command = self.command_line(
+            text.as_deref().unwrap_or_default(),
+            RunOptions { seed, check_model, model, incremental, ..RunOptions::default() },
+        );
+        let text = match text {
             Ok(text) => text,
             Err(answer) => {
                 let timed = Timed { answer, cpu_seconds: 0.0, wall_seconds: 0.0, peak_memory_bytes: 0 };
@@ -192,6 +215,6 @@ impl InstalledProver {
             .then(|| Answer::before_refusal(&run, &self.solver.profile.crashes))
             .flatten();
         let (answer, output) = stands.unwrap_or_else(|| (answer, run.stdout_text()));
-        Ok(Reply { timed: Timed::of(answer, &run), command, output })
+        Ok(Reply { timed: Timed::of(self.solver.within_own_limit(answer, &text, &run), &run), command, output })
     }
 }

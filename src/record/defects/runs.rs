@@ -123,5 +123,5 @@ fn csv_lines<const N: usize>(rows: impl IntoIterator<Item = [String; N]>) -> Vec
         // Writing into memory cannot fail, and all rows have the same length.
         drop(writer.write_record(&row));
     }
-    writer.into_inner().unwrap_or_default()
+    crate::spreadsheet::without_formulas(&writer.into_inner().unwrap_or_default())
 }

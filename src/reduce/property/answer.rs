@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use super::{Judgement, Meter, Prescreen, Property, Rigour};
-use crate::evaluate::individual::Timed;
 use crate::evaluate::runtime::ran_out;
 use crate::oracle::OracleError;
 use crate::oracle::prover::{Prover, Question};
+use crate::oracle::queries::NO_QUERY;
 use crate::smtlib::script::Script;
 use crate::solver::answer::Answer;
 use crate::solver::answer::crash::is_same_crash;
@@ -67,6 +67,8 @@ pub struct KeptAnswer<'a> {
     ignored: Option<Answer>,
     keeps: Keeps,
     answer: Answer,
+    /// The query of the input that has this answer.
+    query: usize,
     /// CPU seconds that the input's answer took.
     seconds: f64,
     limit: Duration,
@@ -94,20 +96,22 @@ impl<'a> KeptAnswer<'a> {
             ignored: None,
             keeps,
             answer: Answer::Timeout,
+            query: 0,
             seconds: 0.0,
             limit: limit.of_input(),
             meter,
             prescreen: Prescreen::default(),
         };
-        let Timed { answer, cpu_seconds, .. } = unsettled.ask(target, script, interrupt)?;
+        let (answers, cpu_seconds) = unsettled.ask(target, script, interrupt)?;
         (unsettled.seconds, unsettled.limit) = (cpu_seconds, limit.of_candidates(cpu_seconds));
-        let (mut ignored, mut kept_reference) = (None, None);
-        if let Some(reference) = reference.filter(|_| keeps == Keeps::Result) {
-            match unsettled.ask(reference, script, interrupt)?.answer {
-                answer if answer.is_solved() => kept_reference = Some((reference, answer)),
-                answer => ignored = Some(answer),
-            }
-        }
+        let reference = reference.filter(|_| keeps == Keeps::Result);
+        let others = reference.map(|it| unsettled.ask(it, script, interrupt)).transpose()?.unwrap_or_default().0;
+        unsettled.query = telling_query(&answers, &others);
+        let answer =
+            answers.get(unsettled.query).cloned().unwrap_or_else(|| Answer::Rejected(format!("the script {NO_QUERY}")));
+        let other = others.get(unsettled.query).cloned();
+        let (ignored, kept_reference) =
+            (other.clone().filter(|it| !it.is_solved()), reference.zip(other.filter(Answer::is_solved)));
         let kept = match keeps {
             Keeps::Result => matches!(answer, Answer::Sat | Answer::Unsat | Answer::Unknown(_)),
             Keeps::Crash => matches!(answer, Answer::Crash(_)),
@@ -125,6 +129,7 @@ impl<'a> KeptAnswer<'a> {
             ignored: None,
             keeps,
             answer,
+            query: 0,
             seconds: 0.0,
             limit,
             meter,
@@ -157,24 +162,39 @@ impl<'a> KeptAnswer<'a> {
         self.ignored.as_ref()
     }
 
-    fn ask(&self, prover: &dyn Prover, script: &Script, interrupt: &Interrupt) -> Result<Timed, OracleError> {
+    pub(crate) fn query(&self) -> usize {
+        self.query
+    }
+
+    /// The answer to each query, or that of the whole run if a failure is kept; and the CPU seconds.
+    fn ask(
+        &self,
+        prover: &dyn Prover,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<(Vec<Answer>, f64), OracleError> {
         let check_model = self.keeps == Keeps::InvalidModel;
-        let timed = prover.ask(&Question { script, seed: None, limit: self.limit, check_model }, interrupt)?.timed;
-        self.meter.add(&timed, ran_out(&timed, self.limit));
-        Ok(timed)
+        let reply = prover.ask(&Question { script, seed: None, limit: self.limit, check_model }, interrupt)?;
+        self.meter.add(&reply.timed, ran_out(&reply.timed, self.limit));
+        Ok((
+            if self.keeps == Keeps::Result { reply.answers(script) } else { vec![reply.timed.answer] },
+            reply.timed.cpu_seconds,
+        ))
     }
 
     fn judge_once(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
-        let answer = self.ask(rigour.prover(self.target, interrupt), script, interrupt)?.answer;
-        if !alike(&answer, &self.answer) {
-            return Ok(if answer.is_solved() { Judgement::TargetAnswers } else { Judgement::Fails });
+        let (answers, _) = self.ask(rigour.prover(self.target, interrupt), script, interrupt)?;
+        if !answers.iter().any(|answer| alike(answer, &self.answer)) {
+            return Ok(if answers.last().is_some_and(Answer::is_solved) {
+                Judgement::TargetAnswers
+            } else {
+                Judgement::Fails
+            });
         }
-        if let Some((reference, kept)) = &self.reference
-            && self.ask(rigour.prover(*reference, interrupt), script, interrupt)?.answer != *kept
-        {
-            return Ok(Judgement::Fails);
-        }
-        Ok(Judgement::Holds)
+        let Some((reference, kept)) = &self.reference else { return Ok(Judgement::Holds) };
+        let (others, _) = self.ask(rigour.prover(*reference, interrupt), script, interrupt)?;
+        let holds = answers.iter().zip(&others).any(|(answer, other)| alike(answer, &self.answer) && other == kept);
+        Ok(if holds { Judgement::Holds } else { Judgement::Fails })
     }
 }
 
@@ -192,11 +212,21 @@ fn alike(one: &Answer, other: &Answer) -> bool {
     }
 }
 
+/// The first query on which the solvers contradict each other, else one that only the reference decides, else one that the
+/// target leaves open, else the last.
+fn telling_query(target: &[Answer], reference: &[Answer]) -> usize {
+    let differs =
+        |query: &usize| reference.get(*query).is_some_and(|other| other.is_solved() && *other != target[*query]);
+    let differing = (0..target.len()).filter(differs).min_by_key(|&query| !target[query].is_solved());
+    differing.or_else(|| target.iter().position(|answer| !answer.is_solved())).unwrap_or(target.len().saturating_sub(1))
+}
+
 #[cfg(test)]
 mod tests {
     use std::sync::Mutex;
 
     use super::*;
+    use crate::evaluate::individual::Timed;
     use crate::oracle::prover::Reply;
     use crate::smtlib::dialect::Dialect;
     use crate::smtlib::parser::{ParseOptions, parse};

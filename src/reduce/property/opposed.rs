@@ -6,6 +6,7 @@ use super::{Judgement, Meter, Prescreen, Property, Rigour};
 use crate::evaluate::runtime::ran_out;
 use crate::oracle::OracleError;
 use crate::oracle::prover::{Prover, Question};
+use crate::oracle::queries::listed;
 use crate::smtlib::script::Script;
 use crate::solver::answer::Answer;
 use crate::solver::process::Interrupt;
@@ -42,38 +43,41 @@ impl<'a> Opposed<'a> {
     /// # Errors
     /// [`OracleError`] if a solver could not be run, or the user interrupted.
     pub fn truth(&self, script: &Script, interrupt: &Interrupt) -> Result<Result<Answer, String>, OracleError> {
-        self.truth_by(Rigour::Whole, script, interrupt)
+        Ok(self.truth_by(Rigour::Whole, script, interrupt)?.map(|(_, truth)| truth))
     }
 
-    fn truth_by(
+    /// The same with the first query at which that is so.
+    pub(crate) fn truth_by(
         &self,
         rigour: Rigour,
         script: &Script,
         interrupt: &Interrupt,
-    ) -> Result<Result<Answer, String>, OracleError> {
+    ) -> Result<Result<(usize, Answer), String>, OracleError> {
         let said = self.ask(rigour.prover(self.target, interrupt), script, interrupt)?;
-        let truth = match said {
-            Answer::Sat => Answer::Unsat,
-            Answer::Unsat => Answer::Sat,
-            _ => return Ok(Err(format!("{} answers {said}", self.target.name()))),
-        };
-        if self.status.as_ref().is_some_and(|status| *status != truth) {
-            return Ok(Err(format!("{} answers {said}", self.target.name())));
-        }
+        let opposite = |answer: &Answer| if *answer == Answer::Sat { Answer::Unsat } else { Answer::Sat };
+        let mut wrong: Vec<(usize, Answer)> = said
+            .iter()
+            .enumerate()
+            .filter(|(_, answer)| answer.is_solved())
+            .map(|(query, answer)| (query, opposite(answer)))
+            .collect();
+        wrong.retain(|(_, truth)| self.status.as_ref().is_none_or(|status| status == truth));
+        let mut other = String::new();
         for trusted in &self.trusted {
-            let answer = self.ask(rigour.prover(*trusted, interrupt), script, interrupt)?;
-            if answer != truth {
-                return Ok(Err(format!("{} answers {said}, and {} {answer}", self.target.name(), trusted.name())));
+            if wrong.is_empty() {
+                break;
             }
+            let answers = self.ask(rigour.prover(*trusted, interrupt), script, interrupt)?;
+            wrong.retain(|(query, truth)| answers[*query] == *truth);
+            other = format!(", and {} {}", trusted.name(), listed(&answers));
         }
-        Ok(Ok(truth))
+        Ok(wrong.into_iter().next().ok_or_else(|| format!("{} answers {}{other}", self.target.name(), listed(&said))))
     }
 
-    fn ask(&self, prover: &dyn Prover, script: &Script, interrupt: &Interrupt) -> Result<Answer, OracleError> {
-        let question = Question { script, seed: None, limit: self.limit, check_model: false };
-        let timed = prover.ask(&question, interrupt)?.timed;
-        self.meter.add(&timed, ran_out(&timed, self.limit));
-        Ok(timed.answer)
+    fn ask(&self, prover: &dyn Prover, script: &Script, interrupt: &Interrupt) -> Result<Vec<Answer>, OracleError> {
+        let reply = prover.ask(&Question { script, seed: None, limit: self.limit, check_model: false }, interrupt)?;
+        self.meter.add(&reply.timed, ran_out(&reply.timed, self.limit));
+        Ok(reply.answers(script))
     }
 }
 

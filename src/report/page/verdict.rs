@@ -65,7 +65,10 @@ fn numbers(study: &Study) -> Vec<(String, String, String)> {
     let limit = results.iter().map(|member| member.limit_seconds).fold(0.0, f64::max);
     let lines: Vec<u64> = study.runs().filter_map(Run::total_lines).collect();
     let solver: f64 = study.runs().map(Run::all_solver_seconds).sum();
-    let charged: f64 = study.runs().map(Run::charged_seconds).sum();
+    let charged: f64 = study
+        .runs()
+        .map(|run| run.summary.as_ref().map_or(0.0, |it| it.charged_seconds).max(run.charged_seconds()))
+        .sum();
     let whole = |number: usize| grouped(number as f64, 0);
     let mut cards = vec![
         (
@@ -165,7 +168,7 @@ fn facts(study: &Study) -> Vec<(&'static str, Vec<String>)> {
 }
 
 fn limits(run: &Run) -> String {
-    format!("{} s of CPU time, population {}", short(run.limit_seconds()), run.config.population)
+    format!("{} s of CPU time, {} scripts per generation", short(run.limit_seconds()), run.config.population)
 }
 
 fn warnings(study: &Study) -> Vec<String> {
@@ -293,7 +296,7 @@ fn arm_cells(arm: &Arm, counts_lines: bool) -> Vec<Cell> {
         spread(&|run| mean(run, &|row| Some(row.t_score)), 3),
         spread(&|run| Some(timeouts(run)), 0),
         spread(&|run| mean(run, &|row| Some(row.complexity as f64)), 1),
-        spread(&|run| run.generations.last().map(|row| row.hypervolume), 2),
+        spread(&|run| run.total_lines().and(run.generations.last()).map(|row| row.hypervolume), 2),
         spread(&|run| Some(of_runs(std::slice::from_ref(run)).0.len() as f64), 0),
     ]);
     cells

@@ -1,6 +1,7 @@
 //! Applications: which operator or function a name stands for on its arguments, and the sort of the result.
 
 use super::super::lexer::Token;
+use super::super::script::Command;
 use super::super::signature::{Bindings, Form, Reading, SortError, SortPattern, table};
 use super::super::sort::Sort;
 use super::super::symbol::Symbol;
@@ -87,7 +88,7 @@ impl Parser<'_> {
         if let Some(term) = self.apply_to_functions(name, base) {
             return Ok(term);
         }
-        if let Some(term) = self.apply_partly(name, base) {
+        if let Some(term) = self.apply_partly(name, base).or_else(|| self.nested_xnor(name, base)) {
             return Ok(term);
         }
         if self.is_extension(name) {
@@ -282,6 +283,11 @@ impl Parser<'_> {
             let standard = table().canonical(known).map_or(known, |op| op.name());
             format!("did you mean {standard}?")
         });
+        let was_declared =
+            self.commands.iter().any(|it| matches!(it, Command::Declare(it) if it.name.as_str() == symbol));
+        let suggestion = was_declared
+            .then(|| "a pop or reset has removed its declaration; see :global-declarations".to_owned())
+            .or(suggestion);
         Fault::new(offset, format!("the unknown symbol {symbol}"), "an operator or a declared symbol")
             .with_help(suggestion)
     }

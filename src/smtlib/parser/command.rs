@@ -80,7 +80,8 @@ impl Parser<'_> {
                     return Ok(Some(Command::CheckSat));
                 }
                 self.lexer.seek(token.start as usize);
-                return self.other(open).map(Some);
+                // Z3 takes assumptions here too.
+                return Ok(Some(Command::CheckSatAssuming(self.terms_of_list(true)?)));
             }
             _ => return self.other_command(open, name).map(Some),
         };

@@ -19,7 +19,7 @@ pub fn decode(bytes: Vec<u8>, file: &str) -> Result<String, ParseError> {
             column,
             found: format!("the byte {byte:#04x}, which is not UTF-8"),
             expected: "a text in UTF-8".to_owned(),
-            help: Some("save the script as UTF-8".to_owned()),
+            help: Some("the file may be in Latin-1: save it as UTF-8".to_owned()),
         }
     })?;
     if text.starts_with(MARK) {
@@ -35,7 +35,7 @@ mod tests {
     #[test]
     fn a_byte_that_is_not_utf_8_is_told_with_its_place_and_a_mark_at_the_beginning_is_no_part_of_the_text() {
         let error = decode(b"; caf\xc3\xa9\n(assert \"\xe9\")".to_vec(), "a.smt2").unwrap_err();
-        insta::assert_snapshot!(error, @"a.smt2:2:10: found the byte 0xe9, which is not UTF-8, expected a text in UTF-8; save the script as UTF-8");
+        insta::assert_snapshot!(error, @r"a.smt2:2:10: found the byte 0xe9, which is not UTF-8, expected a text in UTF-8; the file may be in Latin-1: save it as UTF-8");
         assert_eq!(decode("\u{feff}(check-sat)\u{feff}".into(), "a").as_deref(), Ok("(check-sat)\u{feff}"));
         assert_eq!(decode(Vec::new(), "a").as_deref(), Ok(""));
     }

@@ -75,6 +75,21 @@ impl Parser<'_> {
         self.function_sort(function).and_then(Sort::function_as_array).unwrap_or(Sort::UNKNOWN)
     }
 
+    /// `bvxnor` of more than two arguments, as nested ones. The standard withdrew that form in 2020, and only Z3 reads it.
+    pub(super) fn nested_xnor(&mut self, name: NameId, base: usize) -> Option<TermId> {
+        let op = self
+            .scope
+            .readings(name)
+            .first()
+            .map(|it| it.op)
+            .filter(|op| op.name() == "bvxnor" && !self.is_pedantic)?;
+        let (&first, rest) = self.values[base..].split_first().filter(|(_, rest)| rest.len() > 1)?;
+        rest.iter().try_fold(first, |left, &right| {
+            let sort = op.signature().apply(&[], &[left, right].map(|term| self.terms.sort(term)))?;
+            Some(self.terms.apply(op, &[left, right], sort))
+        })
+    }
+
     /// The name, kept as it is written, applied to arguments if there are any.
     pub(super) fn kept(&mut self, name: NameId, sort: Sort, arguments: &[TermId]) -> TermId {
         let mut text = String::new();

@@ -6,6 +6,7 @@ use super::super::literal::{self, Unwritable};
 use super::super::signature::{Form, Op, Spelling};
 use super::super::symbol::Symbol;
 use super::super::term::{Head, LiteralKind, TermId};
+use super::spelling::with_regex_sort;
 use super::{PrintError, Printer};
 
 /// How deep terms are printed by recursion: what people and generators write.
@@ -214,7 +215,7 @@ impl Printer<'_> {
     pub(super) fn kept(&mut self, text: Symbol) -> Result<(), PrintError> {
         let translated = literal::translate(text.as_str(), Dialect::SmtLib26, self.dialect);
         let translated = translated.map_err(|error| self.code_point(error))?;
-        self.out.push_str(&translated);
+        self.out.push_str(&with_regex_sort(&translated, self.sorts));
         Ok(())
     }
 

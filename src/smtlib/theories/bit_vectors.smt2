@@ -17,7 +17,7 @@
 (bvadd (_ BitVec m) (_ BitVec m) (_ BitVec m) :left-assoc :group bit-binary)
 (bvmul (_ BitVec m) (_ BitVec m) (_ BitVec m) :left-assoc :group bit-binary)
 (bvxor (_ BitVec m) (_ BitVec m) (_ BitVec m) :left-assoc :group bit-binary)
-(bvxnor (_ BitVec m) (_ BitVec m) (_ BitVec m) :left-assoc :group bit-binary)
+(bvxnor (_ BitVec m) (_ BitVec m) (_ BitVec m) :group bit-binary)
 (bvsub (_ BitVec m) (_ BitVec m) (_ BitVec m) :group bit-binary)
 (bvudiv (_ BitVec m) (_ BitVec m) (_ BitVec m) :group bit-binary)
 (bvurem (_ BitVec m) (_ BitVec m) (_ BitVec m) :group bit-binary)

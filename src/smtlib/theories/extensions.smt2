@@ -11,6 +11,8 @@
 ; Arithmetic.
 (^ Int Int Int)
 (^ Real Real Real)
+; SMT-LIB 2.7 has it, but few solvers read it yet, so generators must not use it.
+(** Int Int Int)
 (/0 Real Real)
 (div0 Int Int)
 (mod0 Int Int)

@@ -199,10 +199,10 @@ fn failed_internal_checks_are_crashes_and_failed_model_checks_are_not() {
 }
 
 #[test]
-fn every_check_sat_is_listed_and_the_last_counts() {
+fn every_check_sat_is_listed_and_an_undecided_one_counts() {
     let run = printed(0, "sat\nunknown\n(:reason-unknown \"canceled\")\nunsat\n", "");
     assert_eq!(check_sat_answers(&run), [Answer::Sat, Answer::Unknown("canceled".to_owned()), Answer::Unsat]);
-    assert_eq!(Answer::of(&run), Answer::Unsat);
+    assert_eq!(Answer::of(&run), Answer::Unknown("query 2 of 3: canceled".to_owned()));
 }
 
 #[test]

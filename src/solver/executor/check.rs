@@ -7,7 +7,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use super::forking::Forking;
 use super::preamble::WarmUp;
-use super::{Choice, Executor, NOTE, NewProcess};
+use super::{Choice, Executor, NewProcess};
+use crate::note::NOTE;
 use crate::solver::answer::Answer;
 use crate::solver::installed::{RunOptions, Solver};
 use crate::solver::process::{Interrupt, Limits, Run};

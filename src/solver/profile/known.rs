@@ -70,7 +70,7 @@ impl Profiles {
     /// When the file cannot be read or is not a file of profiles.
     pub fn add_file(&mut self, path: &Path) -> Result<(), ProfileError> {
         let unreadable = |source| ProfileError::Unreadable { path: path.to_owned(), source };
-        let text = std::fs::read_to_string(path).map_err(unreadable)?;
+        let text = crate::text::read_settings(path).map_err(unreadable)?;
         self.add(&text, &std::path::absolute(path).map_err(unreadable)?)
     }
 

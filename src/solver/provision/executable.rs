@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::{Installed, ProvisionError, check_version};
 use crate::solver::installed::Solver;
-use crate::solver::process::{Command, Interrupt, Limits, Scratch, run};
+use crate::solver::process::{Command, Interrupt, Limits, ProcessError, Scratch, run};
 use crate::solver::profile::{Profile, Profiles, SolverSpec, Source, Version};
 
 /// What solvers call themselves when they print their version, and the profile that goes with that.
@@ -28,6 +28,14 @@ const LIMIT: f64 = 20.0;
 /// When it cannot be run, nothing tells which solver it is, or it has another version than `spec` says.
 pub(super) fn solver(spec: &SolverSpec, profiles: &Profiles) -> Result<Solver, ProvisionError> {
     let path = Path::new(&spec.name);
+    if let Some(whole) = (1..=spec.options.len())
+        .map(|words| format!("{} {}", spec.name, spec.options[..words].join(" ")))
+        .find(|whole| !path.is_file() && Path::new(whole).is_file())
+    {
+        let hint =
+            format!("a blank separates a solver from its options, so put quotes inside the quotes: \"'{whole}'\"");
+        return Err(ProcessError::Start { program: path.to_owned(), source: std::io::Error::other(hint) }.into());
+    }
     let scratch = Scratch::new()?;
     // Instrumented builds write their counters when they end.
     let command = Command::new(path).args([VERSION]).in_folder(scratch.path()).env("GCOV_PREFIX", scratch.path());

@@ -66,7 +66,9 @@ pub(super) fn download(
     let pinned = setup.profiles.pin(package, release, kind.name());
     let requirement = match pinned {
         Some(sha256) => format!("{package}=={release} --hash=sha256:{sha256}\n"),
-        None => format!("{package}=={release}\n"),
+        None if release.contains(char::is_alphabetic) => format!("{package}=={release}\n"),
+        // Some versions were only published again, as 4.8.0.0.post1.
+        None => format!("{package}>={release},<={release}.post99\n"),
     };
     let requirements = folder.path().join("requirements.txt");
     fs::write(&requirements, requirement).map_err(|source| ProvisionError::files(&requirements, source))?;

@@ -64,6 +64,12 @@ impl Slow<'_> {
         if ran_out(&timed, limit) {
             return Ok(Ok(timed));
         }
+        if timed.answer == Answer::Timeout {
+            return Ok(Err(format!(
+                "{target} stopped after {:.2} s of CPU time: remove a time limit of its own, such as the script's :timeout",
+                timed.cpu_seconds
+            )));
+        }
         let (answer, seconds, limit) = (&timed.answer, timed.cpu_seconds, self.settings.limit.as_secs_f64());
         Ok(Err(format!("{target} is not slow: {answer} after {seconds:.2} s of CPU time (the limit is {limit} s)")))
     }

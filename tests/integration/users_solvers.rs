@@ -1,0 +1,101 @@
+//! Solvers run as their own commands do, and reports say of them only what is true.
+
+use mulstringfuzz::solver::answer::Answer;
+use mulstringfuzz::solver::answer::crash::is_same_crash;
+use mulstringfuzz::solver::process::{Interrupt, Limits, Run};
+
+use crate::support::folder::{Folder, has};
+use crate::support::installed::solver;
+
+const SLOW_FOR_CVC5: &str =
+    "(set-logic ALL)(declare-const a Int)(assert (str.in_re (str.from_int a) (re.+ (str.to_re \"a\"))))(check-sat)";
+const TRIAGE: &str = "triage a.smt2 --limit 1s --confirm-limit 1s --budget 8s --no-explain --out t";
+
+fn solved(name: &str, text: &str) -> (Answer, Run) {
+    solver(name).solve(text, &Limits::cpu(20.0), &Interrupt::new()).expect("it runs")
+}
+
+#[test]
+fn the_launchers_keep_their_options_across_a_reset() {
+    for version in ["1.1.2", "1.4.2"] {
+        let (_, run) = solved(
+            &format!("cvc5@{version} --seed=5 -o inst"),
+            &"(get-option :seed)(get-option :incremental)(reset)".repeat(3),
+        );
+        assert_eq!(run.stdout_text(), "5\nfalse\n".repeat(3), "{version}");
+    }
+}
+
+#[test]
+fn a_solvers_own_time_limit_is_a_timeout() {
+    for name in ["cvc5@1.4.2 --tlimit=500", "cvc5@1.4.2 --tlimit-per=200", "cvc5@1.1.2 --tlimit=500"] {
+        assert_eq!(solved(name, SLOW_FOR_CVC5).0, Answer::Timeout, "{name}");
+    }
+}
+
+#[test]
+fn failed_assertions_of_z3_differ_by_file_and_line() {
+    let (_, run) = solved("z3@5.5.0", "(check-sat)");
+    let crash = |file, line| {
+        let stderr = format!(
+            "ASSERTION VIOLATION\nFile: ../src/{file}\nLine: {line}\nUNEXPECTED CODE WAS REACHED.\nZ3 4.8.10\n"
+        )
+        .into_bytes();
+        Answer::of(&Run { stderr, ..run.clone() }).detail().to_owned()
+    };
+    let same = [("a.cpp", 7), ("a.cpp", 8), ("b.cpp", 7)]
+        .map(|(file, line)| is_same_crash(&crash("a.cpp", 7), &crash(file, line)));
+    assert_eq!(same, [true, false, false]);
+}
+
+#[test]
+fn cvc5_is_confirmed_in_safe_mode_without_expert_options_or_claims_about_seeds() {
+    let folder = Folder::new(SLOW_FOR_CVC5, &["cvc5@1.4.2", "z3@5.5.0"]);
+    folder.run(&format!("{TRIAGE} --target cvc5@1.4.2 --reference z3@5.5.0"));
+    let issue = folder.read("t/clusters/001/issue.md");
+    has(&issue, &["`cvc5 --lang smt2.6 --safe-mode=safe instance.smt2`", "launcher", "Fuzzing-cvc5"]);
+    assert!(!issue.contains("seed"), "{issue}");
+    has(&folder.read("t/benchexec.xml"), &["<option>--lang</option>\n  <option>smt2.6</option>"]);
+    let array = "(declare-const a (Array Int Int))(assert (= a ((as const (Array Int Int)) 1)))(check-sat)";
+    assert_eq!(solved("cvc5@1.4.2", array).0, Answer::Sat);
+}
+
+#[test]
+fn an_unsat_of_an_older_z3_alone_confirms_a_regression_of_a_users_build() {
+    let script = "(declare-const x (_ BitVec 27))(declare-const n (_ BitVec 27))(assert (not (= x (ext_rotate_left (ext_rotate_right x n) n))))(check-sat)";
+    let folder = Folder::new(script, &["z3@4.15.0"]);
+    folder.link("mine", "z3@4.15.1");
+    let said = folder.run("triage a.smt2 --limit 2s --confirm-limit 2s --budget 8s --no-explain --out t --target ./mine --reference z3@4.15.0");
+    has(&said, &["--solver z3@4.15.0 --solver /"]);
+    has(&folder.read("t/issue.md"), &["| 001 | yes |", "regression? Yes. Last working version: 4.15.0", "unverified"]);
+    has(&folder.read("t/triage.json"), &["\"answer_verified\": false"]);
+    assert_eq!(
+        folder.json("matrix a.smt2 --solver z3@4.15.0 --solver ./mine --limit 1s")["rows"][0]["regressed"],
+        true
+    );
+}
+
+#[test]
+fn z3_5_1_writes_traces_and_a_refused_trace_is_an_error() {
+    let folder = Folder::new("(declare-const n Int)(assert (> (* n n) 9))(check-sat)", &["z3@5.1.0"]);
+    folder.write("b.smt2", "(check-sat)");
+    assert!(folder.json("similarity a.smt2 b.smt2 --target z3@5.1.0")["similarity"].as_f64().expect("a number") < 1.0);
+    has(&folder.ends(3, "similarity a.smt2 b.smt2 --target 'z3@5.1.0 nosuch=1'"), &["wrote no trace"]);
+}
+
+#[test]
+fn a_release_with_a_suffix_is_found_and_a_path_with_a_blank_gets_a_hint() {
+    let folder = Folder::new("(check-sat)", &["z3@4.8.0"]);
+    folder.link("my z3", "z3@5.5.0");
+    has(&folder.ends(3, "matrix a.smt2 --solver './my z3'"), &["quotes inside the quotes"]);
+}
+
+#[test]
+fn findings_about_helper_solvers_are_kept_apart() {
+    // CVC4 1.6 gets `str.<` wrong.
+    let script = "(declare-const s String)(assert (= s \"b\"))(assert (not (str.< s \"1\")))(assert (not (str.< \"b\" \"1\")))(check-sat)";
+    let folder = Folder::new(script, &["cvc4", "z3@5.5.0", "cvc5@1.4.2"]);
+    let said = folder.run("fuzz --target cvc5@1.4.2 --reference z3@5.5.0 --seeds a.smt2 --no-ladder --pop 2 --evaluations 1 --fail-on-defect --out r");
+    has(&said, &["0 wrong answers, models or crashes (none in your target)", "helper solvers"]);
+    assert!(!folder.path("r/hunt/findings/001").exists());
+}
