@@ -1,5 +1,5 @@
 (declare-fun a () (_ BitVec 134))
 (declare-fun b () (_ BitVec 234))
 (declare-fun c () (_ BitVec 234))
-(assert (bvule a ((_ extract 191 58) (bvmul b c))))
+(assert (bvule a ((_ extract 191 58) (bvsmod b c))))
 (check-sat)

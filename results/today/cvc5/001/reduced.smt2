@@ -1,3 +1,3 @@
 (declare-fun a () String)
-(assert (str.< (str.++ a "b") (str.++ a "aa" a a)))
+(assert (not (str.in_re a (re.+ (re.comp re.none)))))
 (check-sat)

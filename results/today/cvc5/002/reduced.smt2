@@ -1,3 +1,3 @@
-(declare-fun a () Int)
-(assert (str.in_re (str.from_int a) (re.+ (str.to_re "a"))))
+(declare-fun a () String)
+(assert (= (str.to_int (str.++ a a)) 1))
 (check-sat)

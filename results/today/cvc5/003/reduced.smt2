@@ -1,3 +1,3 @@
 (declare-fun a () String)
-(assert (str.prefixof (str.++ a "a0") (str.++ "a" a a a)))
+(assert (str.< (str.++ a "b") (str.++ a "aa" a a)))
 (check-sat)

@@ -1,4 +1,3 @@
 (declare-fun a () String)
-(assert (= (str.indexof "aa" a 1) (str.len "aa")))
-(assert (= (str.++ a "a") (str.++ "a" a)))
+(assert (str.prefixof (str.++ "a" a "0") (str.++ a a)))
 (check-sat)

@@ -1,3 +1,4 @@
 (declare-fun a () String)
-(assert (= (str.to_int (str.++ a "0")) 1))
+(declare-fun b () String)
+(assert (= (str.++ "00" b a "a") (str.++ b b)))
 (check-sat)

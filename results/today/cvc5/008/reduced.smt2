@@ -1,3 +1,4 @@
 (declare-fun a () String)
-(assert (str.suffixof (str.++ "aba" a) (str.++ a "abba")))
+(declare-fun b () String)
+(assert (= (str.++ "a" (str.from_int 3) a) (str.++ b a "a")))
 (check-sat)

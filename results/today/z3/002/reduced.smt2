@@ -1,3 +1,3 @@
 (declare-fun a () String)
-(assert (distinct 1 (str.indexof (str.++ "a" a "a") a 1)))
+(assert (distinct (str.to_int a) (str.to_int (str.++ a a))))
 (check-sat)

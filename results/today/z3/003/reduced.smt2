@@ -1,3 +1,4 @@
 (declare-fun a () String)
-(assert (distinct (str.to_int a) (str.to_int (str.++ a a))))
+(declare-fun b () String)
+(assert (str.< (str.++ b a a) (str.++ a a)))
 (check-sat)

@@ -1,4 +1,4 @@
 (declare-fun a () String)
-(declare-fun b () Bool)
-(assert (str.< (str.replace (ite b "a<" "a") "" "a") a))
+(assert (= (str.from_code (str.len a)) "a"))
+(assert (not (str.in_re a (re.* (str.to_re "c")))))
 (check-sat)

@@ -1,6 +1,3 @@
-(declare-fun var0 () String)
-(declare-fun var1 () String)
-(declare-fun var2 () String)
-(assert (str.is_digit (str.replace (str.replace var1 var2 "7Pn10") "a" "")))
-(assert (str.is_digit var0))
+(declare-fun a () String)
+(assert (str.contains (str.++ a "000") (str.++ "01" a)))
 (check-sat)

@@ -1,4 +1,4 @@
 (declare-fun a () String)
-(declare-fun b () Int)
-(assert (not (str.<= a (str.++ (str.from_code b) a))))
+(declare-fun b () String)
+(assert (= (str.indexof a b 2) (str.len a)))
 (check-sat)

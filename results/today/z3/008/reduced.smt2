@@ -1,4 +1,6 @@
 (declare-fun a () String)
 (declare-fun b () String)
-(assert (not (str.prefixof (str.++ a b) b)))
+(declare-fun c () Bool)
+(declare-fun d () String)
+(assert (not (str.suffixof (ite c (str.++ a b) d) (str.++ a a))))
 (check-sat)
