@@ -42,6 +42,7 @@ for option in "$@"; do
         need slurmctld slurm-wlm
         need munged munge
         need cmake cmake
+        need git git
         ;;
     --lints) need shellcheck shellcheck && need git git ;;
     *) echo "requirements.sh: the options are --tests and --lints, not $option" >&2 && exit 2 ;;

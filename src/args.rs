@@ -14,7 +14,7 @@ use crate::solver::process::Interrupt;
 const EXIT_CODES: &str = "\
 Exit codes:
   0    done
-  1    defects were found (only with --fail-on-defect)
+  1    defects were found (only regress, and with --fail-on-defect)
   2    usage, or bad input
   3    a solver is missing or unusable
   4    results could not be written

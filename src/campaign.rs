@@ -24,6 +24,7 @@ mod refusals;
 mod restore;
 mod result;
 mod retrace;
+mod schedule;
 mod selection;
 mod similarity;
 mod statistics;
@@ -229,7 +230,7 @@ impl<'a> Campaign<'a> {
         let mut campaign = Self::new(setup, recorder);
         if let Some(checkpoint) = checkpoint {
             match restore::state(checkpoint, &campaign.setup, &mut campaign.recorder) {
-                Ok(state) => campaign.state = state,
+                Ok(state) => campaign.state = restore::with_schedule(state, &campaign.recorder)?,
                 Err(error @ CampaignError::Checkpoint(_)) => {
                     let note = format!("{error}; going through the recorded evaluations instead");
                     tracing::warn!(target: TOLD, "{note}");

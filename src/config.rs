@@ -316,10 +316,10 @@ impl Config {
 
 fn known_generator(name: Option<String>) -> Result<String, ConfigError> {
     let Some(name) = name else { return Ok(generator::STRINGS.to_owned()) };
-    if generator::logic_of(&name).is_some() {
+    if generator::graded::generator_names().contains(&name.as_str()) {
         return Ok(name);
     }
-    Err(ConfigError::Generator { known: generator::names().collect::<Vec<_>>().join(", "), got: name })
+    Err(ConfigError::Generator { known: generator::graded::generator_names().join(", "), got: name })
 }
 
 fn fraction(key: &'static str, value: f64) -> Result<f64, ConfigError> {

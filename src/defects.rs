@@ -16,6 +16,7 @@ mod session;
 mod signature;
 mod steps;
 mod store;
+mod theory;
 pub(crate) mod views;
 
 pub(crate) use across::{OfRun, across_runs};

@@ -77,7 +77,7 @@ pub fn message(error: &anyhow::Error) -> String {
 /// Usage, or bad input: whatever no more special code is for.
 const BAD_INPUT: u8 = 2;
 /// A solver is missing or unusable.
-const NO_SOLVER: u8 = 3;
+pub(crate) const NO_SOLVER: u8 = 3;
 /// Results could not be written.
 const NOT_WRITTEN: u8 = 4;
 /// An internal error of ours, as if the program had panicked.

@@ -29,6 +29,7 @@ pub mod matrix; // the same instances on many solvers
 pub mod explain; // why a defect is slow: where the time goes, and how it grows
 pub mod triage; // what the reports on defects say, and their order
 pub mod hunt; // wrong answers: instances made of seeds, who is wrong about them, each defect once
+mod guard; // defects as regression tests: pass or fail, bisection, export
 pub mod search; // NSGA-II and the single-objective baseline; pure
 pub mod config; // everything that decides a run
 pub mod record; // the run directory

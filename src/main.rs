@@ -28,8 +28,8 @@ fn main() -> ExitCode {
 }
 
 fn run(line: &CommandLine) -> anyhow::Result<Status> {
-    console::set_quiet(line.cli.quiet);
-    cmd::log_to_stderr(line.cli.verbose);
+    console::set_quiet(line.quiet);
+    cmd::log_to_stderr(line.verbose);
     let interrupt = Interrupt::on_signals()?;
     let mut output = StandardOutput::default();
     let result = line.run(&interrupt, &mut output);

@@ -38,6 +38,8 @@ pub(crate) struct Ladder<'a> {
     /// The form of the references that screens.
     pub(crate) references: &'a References,
     pub(crate) rungs: Rungs,
+    /// Whether the references are asked where the target gives up.
+    pub(crate) unknown_counts: bool,
     pub(crate) account: &'a Account,
     /// What else is observed of the target.
     pub(crate) observe: &'a Observe,
@@ -81,6 +83,7 @@ impl Ladder<'_> {
         let wants_reference = match run.timed.answer {
             Answer::Timeout | Answer::MemoryOut => !is_known,
             _ if individual.generation == 0 => true,
+            Answer::Unknown(_) => self.unknown_counts && !is_known,
             Answer::Sat => !run.model_holds,
             Answer::Unsat => individual.fingerprint.is_multiple_of(UNSAT_ONE_IN),
             _ => false,

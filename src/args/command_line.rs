@@ -1,9 +1,10 @@
 //! The whole command line: [`Cli`] as it was released, and the options that came later.
 
-use clap::{Arg, ArgMatches, Args, Command, CommandFactory, FromArgMatches};
+use clap::{Arg, ArgMatches, Args, Command, CommandFactory, FromArgMatches, Subcommand};
 
 use super::{Cli, Verb};
 use crate::cmd::fuzz::{self, Added};
+use crate::cmd::guard::Guard;
 use crate::cmd::output::StandardOutput;
 use crate::cmd::reduce;
 use crate::exit::Status;
@@ -19,11 +20,19 @@ const SCREENING: [&str; 5] = ["fuzz", "hunt", "reduce", "triage", "experiment"];
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct CommandLine {
-    /// The subcommand with its arguments.
-    pub cli: Cli,
+    /// How often `-v` was given.
+    pub verbose: u8,
+    /// Whether `--quiet` was given.
+    pub quiet: bool,
     executor: Choice,
-    of_fuzz: Added,
-    of_reduce: GoodVersion,
+    subcommand: Chosen,
+}
+
+#[derive(Debug)]
+enum Chosen {
+    /// With the options that `fuzz` and `reduce` got later.
+    Released(Box<Verb>, Added, GoodVersion),
+    Guard(Box<Guard>),
 }
 
 impl CommandLine {
@@ -40,7 +49,7 @@ impl CommandLine {
             .help(
                 "How solvers screen scripts. Confirmations and findings always come from a new process [default: auto]",
             );
-        Cli::command().mut_subcommands(|verb| {
+        Guard::augment_subcommands(Cli::command()).mut_subcommands(|verb| {
             let verb = match verb.get_name() {
                 "fuzz" => Added::augment(verb),
                 "reduce" => GoodVersion::augment_args(verb),
@@ -57,15 +66,24 @@ impl CommandLine {
     pub fn try_parse() -> Result<Self, clap::Error> {
         let matches = Self::command().try_get_matches()?;
         let executor = |(_, verb): (&str, &ArgMatches)| verb.try_get_one(EXECUTOR).ok().flatten().copied();
+        let subcommand = if matches.subcommand_name().is_some_and(Guard::has_subcommand) {
+            Chosen::Guard(Box::new(Guard::from_arg_matches(&matches)?))
+        } else {
+            Chosen::Released(
+                Box::new(Verb::from_arg_matches(&matches)?),
+                matches.subcommand_matches("fuzz").map(Added::of).unwrap_or_default(),
+                matches
+                    .subcommand_matches("reduce")
+                    .map(GoodVersion::from_arg_matches)
+                    .transpose()?
+                    .unwrap_or_default(),
+            )
+        };
         Ok(CommandLine {
-            cli: Cli::from_arg_matches(&matches)?,
+            verbose: matches.get_count("verbose"),
+            quiet: matches.get_flag("quiet"),
             executor: matches.subcommand().and_then(executor).unwrap_or_default(),
-            of_reduce: matches
-                .subcommand_matches("reduce")
-                .map(GoodVersion::from_arg_matches)
-                .transpose()?
-                .unwrap_or_default(),
-            of_fuzz: matches.subcommand_matches("fuzz").map(Added::of).unwrap_or_default(),
+            subcommand,
         })
     }
 
@@ -75,10 +93,13 @@ impl CommandLine {
     /// Those of the subcommand.
     pub fn run(&self, interrupt: &Interrupt, output: &mut StandardOutput) -> anyhow::Result<Status> {
         self.executor.apply();
-        match &self.cli.verb {
-            Verb::Fuzz(args) => fuzz::run_with((args, &self.of_fuzz), interrupt, output),
-            Verb::Reduce(args) => reduce::run_with(args, &self.of_reduce, interrupt, output),
-            verb => verb.run(self.cli.verbose, interrupt, output),
+        match &self.subcommand {
+            Chosen::Guard(guard) => guard.run(interrupt, output),
+            Chosen::Released(verb, added, good) => match &**verb {
+                Verb::Fuzz(args) => fuzz::run_with((args, added), interrupt, output),
+                Verb::Reduce(args) => reduce::run_with(args, good, interrupt, output),
+                verb => verb.run(self.verbose, interrupt, output),
+            },
         }
     }
 }

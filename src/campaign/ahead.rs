@@ -39,7 +39,13 @@ impl Campaign<'_> {
     pub(super) fn look_ahead(&mut self) {
         let (now, config) = (self.state.next_generation(), self.setup.config);
         let spare_jobs = u32::try_from(self.setup.pool.current_num_threads() - 1).unwrap_or(u32::MAX);
-        let depth = self.recorder.screening().ladder.map_or(0, |_| spare_jobs.saturating_mul(GENERATIONS_PER_JOB));
+        // What a schedule makes depends on the generation before.
+        let depth = self
+            .recorder
+            .screening()
+            .ladder
+            .filter(|_| self.state.schedule.is_none())
+            .map_or(0, |_| spare_jobs.saturating_mul(GENERATIONS_PER_JOB));
         let left = config.stop.evaluations.map(|most| most.saturating_sub(self.state.next_id.into()));
         let left = left.map_or(u64::MAX, |left| left.div_ceil(config.population.into()));
         let last = (now + left.min(depth.min(MOST_GENERATIONS).into()) as u32)

@@ -9,6 +9,7 @@ use super::workers::{Order, Outcome, Workers};
 use super::{Campaign, CampaignError, Confirmable, EvaluateError, Source, StopReason};
 use crate::coverage::reward;
 use crate::evaluate::individual::{Evaluated, Individual, Observation, Screened};
+use crate::oracle::candidate::{Failing, candidate};
 use crate::record::format::{EvaluationRow, Place};
 use crate::record::{Climbed, RecordError, Recorded};
 use crate::search::CoverageObjective;
@@ -161,7 +162,10 @@ impl Campaign<'_> {
         let row = EvaluationRow::new(evaluated, text.len() as u64, trace_lines, place);
         let spent = self.clock.spent();
         self.recorder.climbed((evaluated, climbed), &row, spent)?;
-        if evaluated.valid && known.is_slow((self.setup.config.limit, self.state.slow_after)) {
+        let (limit, observed) = (self.setup.config.limit, &evaluated.observation);
+        let gives_up = self.recorder.screening().unknown_counts
+            && candidate(&observed.target, &observed.reference, limit) == Some(Failing::GivesUp);
+        if evaluated.valid && (gives_up || known.is_slow((limit, self.state.slow_after))) {
             self.save_candidate(&Confirmable::of(evaluated, text), climbed.reference)?;
             self.state.totals.candidates += 1;
             self.shown.candidates += 1;

@@ -3,9 +3,11 @@
 use std::sync::{Arc, PoisonError};
 
 use super::population::{Member, State};
+use super::schedule::Schedule;
 use super::{Setup, mutators};
 use crate::config::Config;
 use crate::evaluate::individual::{Individual, IndividualId, Origin};
+use crate::generator::STRINGS;
 use crate::operator::offspring::{Offspring, Variation, offspring};
 use crate::operator::{Context, mutation};
 use crate::random::rng_for;
@@ -39,7 +41,9 @@ struct Newborn {
 /// The next generation: nobody that the run has seen, each with its own number, in slot order.
 pub(super) fn generation(setup: &Setup<'_>, state: &State) -> Vec<Arc<Individual>> {
     let number = state.next_generation();
-    let mut newborn = if number == 0 {
+    let mut newborn = if let Some(schedule) = &state.schedule {
+        scheduled(schedule, setup, state)
+    } else if number == 0 {
         initial(setup, state)
     } else {
         match setup.config.variant.strategy() {
@@ -92,10 +96,14 @@ fn without_what_is_known(newborn: Vec<Newborn>, setup: &Setup<'_>, state: &State
     }
     let mut kept: Vec<Newborn> = Vec::with_capacity(newborn.len());
     for mut each in newborn {
-        if let Some(script) = state.knowledge.without(setup, generation, each.slot, &each.script) {
+        // Outside of strings a theory has few operators, and without one of them it is another theory.
+        let stays = state.schedule.is_some() && each.operator != STRINGS;
+        if !stays && let Some(script) = state.knowledge.without(setup, generation, each.slot, &each.script) {
             each.fingerprint = canonical_hash(&script);
             each.script = script;
-            NEUTRALISE.clone_into(&mut each.operator);
+            if state.schedule.is_none() {
+                NEUTRALISE.clone_into(&mut each.operator);
+            }
         }
         let is_new =
             !state.seen.contains(&each.fingerprint) && kept.iter().all(|other| other.fingerprint != each.fingerprint);
@@ -212,7 +220,9 @@ fn newcomers(setup: &Setup<'_>, state: &State, generation: u32, taken: &[u128]) 
     let mut newborn = fresh(setup, state, generation, end - immigrants(setup.config)..end, taken);
     let Some((slots, source)) = &state.small else { return newborn };
     let mut source = source.lock().unwrap_or_else(PoisonError::into_inner);
-    for (slot, place) in (end..).zip((generation as usize - 1) * *slots as usize..).take(*slots as usize) {
+    for (slot, place) in
+        (end..).zip(state.small_skipped + (generation as usize - 1) * *slots as usize..).take(*slots as usize)
+    {
         let Some(script) = source.nth(place) else { break };
         let fingerprint = canonical_hash(&script);
         let is_new = !state.seen.contains(&fingerprint)
@@ -268,6 +278,33 @@ fn mutated(setup: &Setup<'_>, state: &State, generation: u32) -> Vec<Newborn> {
             if !state.seen.contains(&fingerprint) && newborn.iter().all(|each| each.fingerprint != fingerprint) {
                 let parents = vec![parent.id];
                 newborn.push(Newborn { slot, script, fingerprint, origin: Origin::Mutation, operator, parents });
+                break;
+            }
+        }
+    }
+    newborn
+}
+
+/// A whole generation from the sources of the schedule.
+fn scheduled(schedule: &Schedule, setup: &Setup<'_>, state: &State) -> Vec<Newborn> {
+    let mut newborn: Vec<Newborn> = Vec::new();
+    for (slot, (source, number)) in (0..).zip(schedule.turns(setup.config.population)) {
+        let rng = &mut rng_for(setup.config.seed, state.next_generation(), slot);
+        // In place of a seed that was seen comes a mutant.
+        for number in std::iter::once(number).chain(std::iter::repeat_n(u32::MAX, FRESH_ATTEMPTS)) {
+            let (script, name) = schedule.script((source, number), setup, rng);
+            let fingerprint = canonical_hash(&script);
+            if !state.seen.contains(&fingerprint) && newborn.iter().all(|each| each.fingerprint != fingerprint) {
+                let seed = setup.seeds.get(number as usize).filter(|(_, seed)| *seed == script);
+                let origin = seed.map_or(Origin::Generated, |(file, _)| Origin::Seed(file.clone()));
+                newborn.push(Newborn {
+                    slot,
+                    script,
+                    fingerprint,
+                    origin,
+                    operator: name.to_owned(),
+                    parents: Vec::new(),
+                });
                 break;
             }
         }

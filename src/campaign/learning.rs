@@ -108,6 +108,9 @@ impl Campaign<'_> {
     /// Records the store's new witnesses and patterns, and the time that they took.
     pub(super) fn learn_from(&mut self, store: &Store) -> Result<(), CampaignError> {
         self.state.knowledge.avoided = store.avoided();
+        if let Some(schedule) = &mut self.state.schedule {
+            schedule.causes = store.defects_by_theory();
+        }
         let generation = self.state.next_generation();
         if generation == 0 {
             return Ok(());

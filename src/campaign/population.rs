@@ -7,6 +7,7 @@ use rustc_hash::FxHashSet;
 
 use super::Setup;
 use super::learning::Knowledge;
+use super::schedule::Schedule;
 use super::similarity::SimilarityCache;
 use crate::config::{Config, Screening};
 use crate::coverage::{Archive, LineCounts};
@@ -143,6 +144,9 @@ pub(super) struct State {
     pub(super) knowledge: Knowledge,
     /// The smallest-first source and its slots in each generation, if the run has it.
     pub(super) small: Option<(u32, Mutex<Small>)>,
+    pub(super) small_skipped: usize,
+    /// If the run has one, it makes all scripts.
+    pub(super) schedule: Option<Schedule>,
     /// The CPU time after which a target without an answer is slow.
     pub(super) slow_after: Duration,
 }
@@ -165,6 +169,8 @@ impl State {
             small: Some(screening.small_slots.min(setup.config.population.saturating_mul(2)))
                 .filter(|slots| *slots > 0)
                 .map(small),
+            small_skipped: screening.small_skipped.into(),
+            schedule: screening.scheduled.then(|| Schedule::new(setup, screening.slow_after(setup.config.limit))),
             slow_after: screening.slow_after(setup.config.limit),
         }
     }

@@ -6,8 +6,8 @@ use super::population::{Known, Member, State, Totals};
 use super::{CampaignError, Setup, Source};
 use crate::coverage::Archive;
 use crate::evaluate::individual::{Evaluated, Individual};
-use crate::record::format::{CheckpointRecord, MemberRecord};
-use crate::record::{Checkpoint, Recorder, TOLD};
+use crate::record::format::{CheckpointRecord, EvaluationRow, MemberRecord};
+use crate::record::{Checkpoint, Recorder, TOLD, each_row, names};
 use crate::smtlib::canonical::canonical_hash;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::parser::{self, ParseOptions};
@@ -130,4 +130,15 @@ fn known(individual: Arc<Individual>, setup: &Setup<'_>, recorder: &mut Recorder
     let evaluated = Evaluated::new(individual, observation, limit);
     let trace_lines = recorder.evaluation_again(&evaluated, recorder.log().spent())?;
     Ok(Known { evaluated: Arc::new(evaluated), trace_lines })
+}
+
+/// The state with its schedule as the recorded generations have left it.
+pub(super) fn with_schedule(mut state: State, recorder: &Recorder) -> Result<State, CampaignError> {
+    let next = state.next_generation();
+    if let Some(schedule) = &mut state.schedule {
+        for row in each_row::<EvaluationRow>(&recorder.directory().path(names::EVALUATIONS))? {
+            Some(row?).filter(|row| row.generation < next).inspect(|row| schedule.note(row));
+        }
+    }
+    Ok(state)
 }

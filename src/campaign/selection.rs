@@ -52,6 +52,11 @@ impl Campaign<'_> {
         let generation = self.state.next_generation();
         let (offspring, mut rows): (Vec<Known>, Vec<EvaluationRow>) = batch.evaluated.into_values().unzip();
         self.pay_for(&offspring);
+        if let Some(schedule) = &mut self.state.schedule {
+            for row in &rows {
+                schedule.note(row);
+            }
+        }
         self.save_suspects(offspring.iter())?;
         let parents = self.state.population.len();
         let mut contenders = self.score(offspring);

@@ -89,8 +89,9 @@ pub struct FuzzArgs {
     /// default: the paper's; with --no-learn, its algorithm [default: diverse]
     #[arg(long, value_name = "VARIANT", help_heading = SEARCH)]
     pub variant: Option<Variant>,
-    /// What fresh scripts are about; the logic follows from it [default: strings]
-    #[arg(long, value_name = "NAME", value_parser = clap::builder::PossibleValuesParser::new(generator::names()), help_heading = SEARCH)]
+    /// What fresh scripts are about; the logic follows from it. all shares the budget among all theories; seeds only mutates --seeds
+    /// [default: strings]
+    #[arg(long, value_name = "NAME", value_parser = clap::builder::PossibleValuesParser::new(generator::graded::generator_names()), help_heading = SEARCH)]
     pub generator: Option<String>,
     /// Start with this script, or with those below this folder; - is standard input
     #[arg(long, short = 'i', value_name = "DIR", help_heading = SEARCH)]
@@ -102,7 +103,7 @@ pub struct FuzzArgs {
     /// out of nine of ten scripts from then on, which the paper does not do
     #[arg(long, help_heading = SEARCH)]
     pub no_learn: bool,
-    /// The random seed [default: 0]
+    /// The random seed [default: 0, or one more than that of the --known runs]
     #[arg(long, value_name = "N", value_parser = whole::<u64>, help_heading = SEARCH)]
     pub seed: Option<u64>,
     /// Population size [default: 40]
@@ -177,7 +178,7 @@ pub struct FuzzArgs {
     /// A configuration file; options on the command line override it
     #[arg(long, value_name = "FILE", help_heading = OUTPUT)]
     pub config: Option<PathBuf>,
-    /// Exit with code 1 if a defect is confirmed, or the run's hunt finds target or reference wrong
+    /// Exit with code 1 if a defect is confirmed, or the run's hunt finds target or reference wrong; not for what is --known
     #[arg(long, help_heading = OUTPUT)]
     pub fail_on_defect: bool,
     /// Print the summary as JSON

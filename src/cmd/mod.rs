@@ -11,6 +11,7 @@ pub mod experiment;
 pub mod explain;
 pub mod fuzz;
 pub mod generate;
+pub(crate) mod guard;
 pub mod hunt;
 pub mod manual;
 pub mod matrix;

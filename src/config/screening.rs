@@ -14,6 +14,15 @@ pub(crate) struct Screening {
     pub(crate) further_references: Vec<String>,
     /// How many further slots of each generation hold scripts of the smallest-first source.
     pub(crate) small_slots: u32,
+    /// How many of those scripts earlier runs have tried.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(crate) small_skipped: u16,
+    /// Whether all scripts come from sources that share the budget and get harder.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(crate) scheduled: bool,
+    /// Whether an `unknown` beside a quick reference makes a candidate. It does if that is another version of the target.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(crate) unknown_counts: bool,
     /// The limits as they were calibrated; none if each script gets the whole limit.
     pub(crate) ladder: Option<Rungs>,
 }
@@ -24,4 +33,8 @@ impl Screening {
     pub(crate) fn slow_after(&self, limit: Duration) -> Duration {
         self.ladder.map_or(limit, |rungs| rungs.first)
     }
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
 }

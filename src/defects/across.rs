@@ -15,7 +15,12 @@ pub(crate) struct OfRun<'a> {
 
 impl From<&CauseReport> for Signature {
     fn from(cause: &CauseReport) -> Self {
-        Signature { operators: cause.operators.clone(), known_limit: cause.known_limit, ..Signature::default() }
+        Signature {
+            operators: cause.operators.clone(),
+            known_limit: cause.known_limit,
+            theory: cause.theory.clone(),
+            ..Signature::default()
+        }
     }
 }
 

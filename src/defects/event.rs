@@ -16,6 +16,7 @@ use crate::smtlib::parser::{ParseOptions, parse, parse_lenient};
 use crate::smtlib::printer::{PrintOptions, print};
 use crate::smtlib::script::Script;
 use crate::solver::answer::Answer;
+use crate::triage::cause::Culprit;
 use crate::triage::expenses::Expense;
 use crate::triage::overview::Conditions;
 use crate::triage::variants::Variant;
@@ -137,6 +138,7 @@ pub(crate) enum Fact {
     Numbered(u32),
     Located(Box<Location>),
     Explained(Box<Explained>),
+    Bisected(Culprit),
 }
 
 /// Why a candidate is in no defect.
@@ -236,6 +238,8 @@ impl Judgement {
 #[serde(default)]
 pub(crate) struct Explained {
     pub(crate) variants: Vec<Variant>,
+    /// Options with which the target answers.
+    pub(crate) cures: Vec<String>,
     /// The limit of the variants' runs.
     pub(crate) limit_seconds: f64,
     #[serde(deserialize_with = "if_readable")]

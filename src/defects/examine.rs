@@ -104,6 +104,8 @@ pub(crate) struct Work<'a> {
     pub(crate) facts: Vec<Fact>,
     pub(super) parts: Vec<Script>,
     pub(super) most_seconds: f64,
+    /// Whether the candidate is an `unknown`, and not a timeout. It must stay what it is.
+    pub(super) gives_up: bool,
     /// Is told how many runs of a confirmation have ended.
     pub(super) on_runs: &'a (dyn Fn(u32) + Sync),
 }
@@ -117,6 +119,7 @@ impl<'a> Work<'a> {
             facts: Vec::new(),
             parts: Vec::new(),
             most_seconds,
+            gives_up: false,
             on_runs: &|_| {},
         }
     }
@@ -126,6 +129,7 @@ impl<'a> Work<'a> {
     }
 
     pub(super) fn run(&mut self, step: Step, entry: &Entry, examiner: &dyn Examine) -> Result<(), Error> {
+        self.gives_up = entry.gives_up();
         let fact = match step.purpose() {
             Purpose::Attribution => return examiner.narrow(entry, self),
             Purpose::Reductions => return examiner.reduce(entry, self),

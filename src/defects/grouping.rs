@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::signature::{Signature, listed};
+use super::signature::{Signature, is_specific, listed};
 use super::store::Entry;
 use crate::explain::stacks::likeness;
 use crate::triage::cause::{Certainty, Joined};
@@ -19,6 +19,8 @@ const VERY_ALIKE: f64 = 0.6;
 pub(super) enum Link {
     /// It needs the operators of a witness that was joined by its stacks.
     Witness,
+    /// Both are of one theory, and neither operators nor stacks can tell more.
+    Theory,
     /// Its stacks are so alike.
     Stacks(f64),
     /// The pattern of a witness occurs in it.
@@ -29,6 +31,8 @@ pub(super) enum Link {
     Rewrite,
     /// It equals a witness up to names and literals.
     Shape,
+    /// It fails from the same commit on as a witness.
+    Culprit,
     First,
 }
 
@@ -67,11 +71,29 @@ impl Cause {
         };
         // Two parts of one script are each slow without the other, so a guess needs a witness from another script.
         let may_guess = || rewrites <= 1 && witnesses().any(|witness| witness.found.text != entry.found.text);
+        match entry
+            .culprit
+            .as_ref()
+            .and_then(|ours| witnesses().find_map(|it| ours.is_same_cause(it.culprit.as_ref()?)))
+        {
+            Some(true) => return Some(Link::Culprit),
+            Some(false) => return None,
+            None => {}
+        }
         if witnesses().any(|witness| witness.shape == entry.shape) {
             return Some(Link::Shape);
         }
         let (Some(key), Some(signature)) = (&self.key, entry.signature()) else { return by_pattern() };
-        if (key.known_limit || signature.known_limit) && !key.regression && !signature.regression {
+        let is_plain = |it: &Signature| !it.operators.iter().any(|name| is_specific(name));
+        let has_rewrites = !key.missing_rewrites.is_empty() || !signature.missing_rewrites.is_empty();
+        if key.is_apart_from(signature) && !key.known_limit {
+            None
+        } else if !has_rewrites
+            && key.has_few_operators()
+            && ((is_plain(key) && is_plain(signature)) || (key.gives_up && signature.gives_up))
+        {
+            Some(Link::Theory)
+        } else if (key.known_limit || signature.known_limit) && !key.regression && !signature.regression {
             (key.known_limit == signature.known_limit).then_some(Link::KnownLimit)
         } else if !signature.missing_rewrites.is_empty() {
             (!signature.missing_rewrites.is_disjoint(&key.missing_rewrites)).then_some(Link::Rewrite)
@@ -106,6 +128,8 @@ impl Cause {
         let operators = self.key.as_ref().map(|key| listed(&key.operators)).unwrap_or_default();
         let (certainty, because) = match link {
             Link::First => (Certainty::High, "the others are compared with it".to_owned()),
+            Link::Culprit => (Certainty::High, "it has the same first bad commit".to_owned()),
+            Link::Theory => (Certainty::Low, "it fails in the same way in the same theory".to_owned()),
             Link::Shape => (Certainty::High, "it equals a witness up to names and literals".to_owned()),
             Link::Rewrite => (Certainty::High, format!("the reference's rewrite of {operators} makes it quick")),
             Link::KnownLimit => (Certainty::Medium, "it needs a wide multiplication or division".to_owned()),

@@ -2,7 +2,7 @@
 
 mod released;
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::Path;
 
 use super::event::{Dismissal, Fact, Found, Setting, Stored};
@@ -10,6 +10,7 @@ use super::store::{Entry, Store};
 use crate::known::Pattern;
 use crate::record::format::DefectRecord;
 use crate::record::{DefectStore, INSTANCE, RecordError};
+use crate::smtlib::canonical::canonical_hash;
 use crate::smtlib::parser::{ParseOptions, parse};
 pub(crate) use released::from_list;
 
@@ -89,7 +90,7 @@ pub(crate) fn adopt(store: &mut Store, other: &Store, known: &[Pattern]) {
             Fact::Dismissed(Dismissal::Answered | Dismissal::Unfit(_)) => has_limit,
             Fact::Dismissed(Dismissal::Known(_)) => has_known,
             Fact::Dismissed(_) => false,
-            Fact::Narrowed(_) | Fact::Reduced(_) | Fact::Generalised(_) | Fact::Ran(_) => true,
+            Fact::Narrowed(_) | Fact::Reduced(_) | Fact::Generalised(_) | Fact::Ran(_) | Fact::Bisected(_) => true,
             Fact::Numbered(_) => keeps_numbers,
             Fact::Judged(_) | Fact::Located(_) | Fact::Explained(_) => has_limits,
         };
@@ -100,10 +101,16 @@ pub(crate) fn adopt(store: &mut Store, other: &Store, known: &[Pattern]) {
 /// Makes all that `other` has met known: its witnesses, and the candidates that none of those covers. What it has refuted is not
 /// slow, and must not hide a later defect.
 pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path) {
+    // A run has what its own known runs had, so each night would double the list.
+    let mut seen: HashSet<u128> =
+        store.entries.iter().filter(|it| it.found.is_known).map(|it| canonical_hash(it.script())).collect();
     for (id, entry) in other.entries.iter().enumerate() {
         let cause = other.grouping.cause_of(id);
         let is_covered = cause.is_some_and(|cause| !entry.is_witness() && !other.entries[cause.best].is_refuted());
-        if !is_covered && (entry.is_confirmed() || !entry.is_refuted()) {
+        if !is_covered
+            && (entry.is_confirmed() || !entry.is_refuted())
+            && (seen.insert(canonical_hash(entry.script())) || entry.is_confirmed())
+        {
             let name = match cause.and_then(|cause| cause.number) {
                 _ if entry.found.is_known => entry.found.name.clone(),
                 Some(number) => format!("defect {number:03} of {}", source.display()),
@@ -136,6 +143,7 @@ fn facts(entry: &Entry) -> impl Iterator<Item = Fact> + use<> {
         judged.map(Fact::Judged),
         ran.map(Fact::Ran),
         number.map(Fact::Numbered),
+        entry.culprit.clone().map(Fact::Bisected),
         location.map(Fact::Located),
         explained.map(Fact::Explained),
         dismissed.map(Fact::Dismissed),

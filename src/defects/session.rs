@@ -1,5 +1,6 @@
 //! The installed solvers in their roles: they examine the candidates of a run and of a triage alike.
 
+mod cures;
 mod narrowing;
 mod reduction;
 mod rewrites;
@@ -10,7 +11,7 @@ use std::time::Duration;
 
 use rustc_hash::FxBuildHasher;
 
-use super::event::{Explained, Fact, Setting};
+use super::event::{Dismissal, Explained, Fact, Setting};
 use super::examine::{Error, Examine, Runs, Work};
 use super::steps::Step;
 use super::store::{Entry, Store};
@@ -150,7 +151,7 @@ impl Session {
 
     /// Whether the reference is another version or build of the target.
     fn has_versions(&self) -> bool {
-        self.references.first().is_some_and(|reference| are_versions(reference, self.target.solver()))
+        self.setting.has_versions
     }
 
     fn cores<'a>(&'a self, work: &'a Work<'_>, is_over: &'a (dyn Fn() -> bool + Sync)) -> Cores<'a> {
@@ -169,8 +170,11 @@ impl Session {
     }
 
     /// The property of being slow, with quick checks that are as short as this target allows.
-    fn slow<'a>(&self, cores: &'a Cores<'_>) -> Result<Slow<'a>, OracleError> {
-        let slow = cores.slow();
+    fn slow<'a>(&self, cores: &'a Cores<'_>, work: &Work<'_>) -> Result<Slow<'a>, OracleError> {
+        let slow = cores.slow().giving_up(work.gives_up);
+        if work.gives_up {
+            return Ok(slow);
+        }
         if self.quick.get().is_none() {
             let text = self.target.solver().profile.self_test.script();
             let trivial = crate::smtlib::parser::parse(text, "", &crate::smtlib::parser::ParseOptions::default());
@@ -191,6 +195,7 @@ impl Session {
         let mut explained = entry.explained.as_deref().cloned().unwrap_or_default();
         if explained.variants.is_empty() {
             explained.variants = variants::run(script, target, self.short_limit(), pool, interrupt)?;
+            explained.cures = self.cures(entry, work)?;
             explained.limit_seconds = self.short_limit().as_secs_f64();
             explained.variants.iter().for_each(|variant| meter.add(&variant.timed, false));
         }
@@ -237,7 +242,13 @@ impl Examine for Session {
     }
 
     fn narrow(&self, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error> {
-        let (fact, parts) = self.narrowed(entry, work)?;
+        let (mut fact, mut parts) = self.narrowed(entry, work)?;
+        if matches!(fact, Fact::Dismissed(Dismissal::Unfit(_))) && self.has_versions() {
+            work.gives_up = true;
+            if let narrowed @ (Fact::Narrowed(_), _) = self.narrowed(entry, work)? {
+                (fact, parts) = narrowed;
+            }
+        }
         work.facts.push(fact);
         work.parts = parts;
         Ok(())
@@ -323,10 +334,16 @@ impl Examine for Session {
 
     fn describe(&self, step: Step, entry: &Entry, work: &Work<'_>) -> Result<Option<Fact>, Error> {
         Ok(Some(match step {
+            // Patterns are tested by the time of fresh scripts without quantifiers.
+            Step::Generalise
+                if work.gives_up || entry.signature().is_some_and(|it| it.regression && it.has_few_operators()) =>
+            {
+                Fact::Generalised(None)
+            }
             Step::Generalise => {
                 let is_over = || work.is_over() || self.has_spent_enough(work);
                 let cores = self.cores(work, &is_over);
-                match cores.learned_by(&self.slow(&cores)?, entry.script(), &entry.found.pattern_name(), None) {
+                match cores.learned_by(&self.slow(&cores, work)?, entry.script(), &entry.found.pattern_name(), None) {
                     Err(OracleError::Interrupted) if !work.interrupt.is_set() => return Ok(None),
                     trial => Fact::Generalised(trial?.map(Into::into)),
                 }

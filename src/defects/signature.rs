@@ -5,6 +5,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::theory::theory_of;
 use crate::markdown::code;
 use crate::smtlib::parser::{ParseOptions, parse};
 use crate::smtlib::script::{Command, Script};
@@ -13,9 +14,12 @@ use crate::smtlib::term::{Head, TermId, Terms};
 pub(crate) type Operators = BTreeSet<String>;
 
 /// Operators that nearly every script of a theory has. They name a cause only where it needs no other.
-const BASIC: [&str; 16] = [
+const BASIC: [&str; 19] = [
     "str.++",
     "str.len",
+    "seq.++",
+    "seq.len",
+    "seq.unit",
     "select",
     "store",
     "bvadd",
@@ -47,6 +51,7 @@ const WIDE: u32 = 8;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about a script")]
 pub(crate) struct Signature {
     pub(crate) operators: Operators,
     /// The operators of terms that only the reference simplifies, where the target is quick on the simplified script.
@@ -57,12 +62,20 @@ pub(crate) struct Signature {
     pub(crate) regression: bool,
     /// Whether it needs a wide multiplication or division.
     pub(crate) known_limit: bool,
+    /// Whether the target says `unknown` at once, instead of being slow.
+    pub(crate) gives_up: bool,
+    /// Empty where it was not recorded.
+    pub(crate) theory: String,
 }
 
 /// The operator of a term. Operators that solvers handle in one place have one name.
 pub(super) fn operator_of(terms: &Terms, term: TermId) -> Option<&'static str> {
     let Head::Operator(operator) = terms.head(term) else { return None };
-    let is_number = |term: TermId| matches!(terms.head(term), Head::Literal(_));
+    let is_literal = |term: TermId| matches!(terms.head(term), Head::Literal(_));
+    let is_number = |term| {
+        is_literal(term)
+            || matches!((terms.head(term), terms.arguments(term)), (Head::Operator(op), &[it]) if op.name() == "-" && is_literal(it))
+    };
     Some(match operator.name() {
         "str.<=" => "str.<",
         "<=" | ">" | ">=" => "<",
@@ -94,7 +107,7 @@ impl Signature {
         }
         let is_wide = |term| script.terms.sort(term).width().is_some_and(|width| width >= WIDE);
         let known_limit = applications(script).any(|(term, name)| NONLINEAR_BITS.contains(&name) && is_wide(term));
-        Signature { operators, known_limit, ..Signature::default() }
+        Signature { operators, known_limit, theory: theory_of(script).to_owned(), ..Signature::default() }
     }
 
     /// What all witnesses of a cause with this first witness must share.
@@ -107,6 +120,17 @@ impl Signature {
     pub(super) fn leads_to(&self, operator: &str) -> bool {
         let mut defined = DEFINING.iter().filter(|(by, _)| *by == operator).flat_map(|(_, defined)| *defined);
         !is_specific(operator) || self.operators.contains(operator) || defined.any(|it| self.operators.contains(*it))
+    }
+
+    /// Whether the two are about different theories. A missing rewrite shows in all.
+    pub(super) fn is_apart_from(&self, other: &Signature) -> bool {
+        self.theory != other.theory
+            && [self, other].iter().all(|it| !it.theory.is_empty() && it.missing_rewrites.is_empty())
+    }
+
+    /// Whether its theory says more about the cause than its operators do.
+    pub(super) fn has_few_operators(&self) -> bool {
+        !["", "strings", "bit-vectors"].contains(&self.theory.as_str())
     }
 
     pub(super) fn has_function(&self) -> bool {
@@ -131,12 +155,12 @@ impl Signature {
     pub(crate) fn is_cause_of(&self, other: &Signature) -> bool {
         let within = |one: &Operators, other| !one.is_empty() && one.is_subset(other);
         (self.known_limit && other.known_limit)
-            || within(&self.operators, &other.operators)
-            || within(&other.operators, &self.operators)
+            || (!self.is_apart_from(other)
+                && (within(&self.operators, &other.operators) || within(&other.operators, &self.operators)))
     }
 
     /// Orders signatures by how exactly they point at one cause, the most exact first.
-    pub(super) fn vagueness(&self) -> (bool, bool, usize, usize) {
+    pub(crate) fn vagueness(&self) -> (bool, bool, usize, usize) {
         (!self.sufficient, self.missing_rewrites.is_empty(), self.missing_rewrites.len(), self.operators.len())
     }
 
@@ -160,6 +184,14 @@ impl fmt::Display for Signature {
             () if self.known_limit => f.write_str("wide multiplication or division (a known limit)"),
             () if !self.missing_rewrites.is_empty() => {
                 write!(f, "a missing rewrite of {}", listed(&self.missing_rewrites))
+            }
+            () if self.has_few_operators() => {
+                let operators = if self.operators.is_empty() {
+                    String::new()
+                } else {
+                    format!(" with {}", listed(&self.operators))
+                };
+                write!(f, "{}{operators}", self.theory.replace('-', " "))
             }
             () if self.operators.is_empty() => f.write_str("no particular operator"),
             () => f.write_str(&listed(&self.operators)),

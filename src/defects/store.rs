@@ -1,6 +1,6 @@
 //! The defect store: the facts of `defects.jsonl` in memory, and the causes that follow from them.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use super::event::{
@@ -15,6 +15,7 @@ use crate::record::{RecordError, json_lines, names};
 use crate::reduce::size::Size;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::script::Script;
+use crate::triage::cause::Culprit;
 use crate::triage::cluster::shape;
 use crate::triage::expenses::{Expense, Purpose};
 
@@ -37,6 +38,7 @@ pub(crate) struct Entry {
     pub(crate) number: Option<u32>,
     pub(crate) location: Option<Box<Location>>,
     pub(crate) explained: Option<Box<Explained>>,
+    pub(crate) culprit: Option<Culprit>,
     /// Of its smallest form.
     pub(super) tokens: u64,
     pub(super) shape: u128,
@@ -57,6 +59,11 @@ impl Entry {
         self.judged.as_ref().map_or_else(|| self.script(), |judged| &judged.script.0)
     }
 
+    /// The script of its file among the witnesses of a defect.
+    pub(crate) fn witness(&self) -> &Script {
+        if self.reduced.is_some() { self.reported() } else { &self.found.script.0 }
+    }
+
     pub(crate) fn signature(&self) -> Option<&Signature> {
         self.form()?.signature.as_ref()
     }
@@ -64,6 +71,10 @@ impl Entry {
     /// Whether it can start a cause. A script from `--known` is not reported, so it needs no reduction.
     pub(super) fn is_witness(&self) -> bool {
         self.reduced.is_some() || (self.found.is_known && self.narrowed.is_some())
+    }
+
+    pub(super) fn gives_up(&self) -> bool {
+        self.signature().is_some_and(|signature| signature.gives_up)
     }
 
     /// Whether no step has touched it.
@@ -106,6 +117,7 @@ impl Entry {
                 }
                 (self.judged, self.ran, self.is_judgement_old) = (Some(judged), None, false);
             }
+            Fact::Bisected(culprit) => self.culprit = Some(culprit),
             Fact::Numbered(number) => self.number = Some(number),
             Fact::Located(location) => self.location = Some(location),
             Fact::Explained(explained) => self.explained = Some(explained),
@@ -280,6 +292,12 @@ impl Store {
     /// The confirmed [`causes`](Self::causes). Every count of defects is the number of these.
     pub(crate) fn defects(&self) -> impl Iterator<Item = &Cause> {
         self.causes().filter(|cause| self.entries[cause.best].is_confirmed())
+    }
+
+    pub(crate) fn defects_by_theory(&self) -> BTreeMap<String, u32> {
+        let mut counts = BTreeMap::new();
+        self.defects().flat_map(|cause| &cause.key).for_each(|key| *counts.entry(key.theory.clone()).or_default() += 1);
+        counts
     }
 
     /// The causes that a search need not find again.

@@ -34,6 +34,12 @@ enum About {
 }
 
 impl Likeness {
+    pub(crate) fn is_like_in_any_version(&self, other: &Likeness) -> bool {
+        let names =
+            |it: &Likeness| it.solvers.iter().map(|name| name.split('@').next().map(str::to_owned)).collect::<Vec<_>>();
+        self.direction == other.direction && self.about == other.about && names(self) == names(other)
+    }
+
     /// That of a finding with this smallest instance; `None` if there is nothing by which to tell.
     pub fn of(found: &Found, small: &Script) -> Option<Likeness> {
         let finding = &found.finding;

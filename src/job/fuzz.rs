@@ -4,6 +4,8 @@ pub(super) mod aftermath;
 mod afterwards;
 mod bench;
 mod campaign;
+mod earlier;
+mod job_summary;
 mod old_replay;
 mod roles;
 mod screening;

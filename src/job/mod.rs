@@ -10,6 +10,7 @@ pub mod explain;
 pub mod fuzz;
 pub mod generate;
 pub mod health;
+pub(crate) mod guard;
 pub mod hunt;
 pub(crate) mod input;
 pub(crate) mod instances;

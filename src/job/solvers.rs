@@ -91,8 +91,7 @@ const VERIFIERS: [&str; 5] = ["z3seq", "cvc5", "z3", "cvc4@1.8", "cvc4"];
 
 /// The installed solvers that may verify the answers of a reference, other than these.
 pub(crate) fn verifiers(profiles: &Profiles, cache: &Cache, others: [&Solver; 2]) -> Vec<Solver> {
-    let found = VERIFIERS.into_iter().filter_map(|name| find(&SolverSpec::parse(name).ok()?, profiles, cache).ok());
-    found
+    installed_verifiers(profiles, cache)
         .filter(|solver| !others.iter().any(|other| other.label() == solver.label() || other.is_same_as(solver)))
         .collect()
 }
@@ -110,4 +109,8 @@ pub(crate) fn further_references(
         name => Ok(Reference::Solver(Box::new(InstalledProver::new(get(name)?)))),
     };
     names.iter().map(reference).collect()
+}
+
+pub(crate) fn installed_verifiers(profiles: &Profiles, cache: &Cache) -> impl Iterator<Item = Solver> {
+    VERIFIERS.into_iter().filter_map(|name| find(&SolverSpec::parse(name).ok()?, profiles, cache).ok())
 }

@@ -37,6 +37,9 @@ impl DefectReport<'_> {
     pub fn title(&self) -> String {
         let Confirmed { target, reference, answer, settings, runs, .. } = self.confirmed;
         let what = match self.confirmed.failing {
+            Failing::Slow if let Some(time) = self.confirmed.answered_after() => {
+                format!("{target} needs {} of CPU time", seconds(time))
+            }
             Failing::Slow => {
                 format!("{target} gives no answer in {} s of CPU time", settings.confirm_limit.as_secs_f64())
             }

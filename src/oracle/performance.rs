@@ -75,6 +75,22 @@ pub struct Confirmed {
 }
 
 impl Confirmed {
+    /// The CPU seconds of the target's quickest answer, if it is only slower than the reference.
+    pub(crate) fn answered_after(&self) -> Option<f64> {
+        let answered =
+            self.runs.iter().filter(|row| matches!(row.step, Step::Confirm(_)) && row.timed.answer.is_solved());
+        answered.map(|row| row.timed.cpu_seconds).reduce(f64::min)
+    }
+
+    /// `no-answer`, `slower` or `gives-up`.
+    pub(crate) fn kind(&self) -> &'static str {
+        match (self.failing, self.answered_after()) {
+            (Failing::GivesUp, _) => "gives-up",
+            (_, Some(_)) => "slower",
+            _ => "no-answer",
+        }
+    }
+
     /// The CPU seconds that each run of the seed profile had.
     pub(crate) fn seed_limit_seconds(&self) -> f64 {
         let run = self.runs.iter().find(|row| matches!(row.step, Step::Profile(_)));
@@ -195,8 +211,8 @@ impl Confirmation<'_> {
             }
             Verified::Undecided => return Ok(Err((Reason::Unverified, vec![]))),
         };
-        let slow = self.target_runs(script, ledger, interrupt)?;
-        if let Some(row) = slow.iter().find(|row| failing(&row.timed, self.settings.confirm_limit).is_none()) {
+        let slow = self.target_runs(script, &claim, ledger, interrupt)?;
+        if let Some(row) = slow.iter().find(|row| !self.fails(row, &claim)) {
             let reason = Reason::TargetEnds(row.timed.answer.clone());
             return Ok(Err((reason, contradictions(&claim, &slow))));
         }
@@ -214,6 +230,14 @@ impl Confirmation<'_> {
             runs: Vec::new(),
             contradictions: contradictions(&claim, &seeds),
         }))
+    }
+
+    /// Against another version of the target, the right answer after the search limit fails too: the reference took a tenth.
+    fn fails(&self, row: &RunRow, claim: &RunRow) -> bool {
+        let is_late =
+            row.timed.answer == claim.timed.answer && row.timed.cpu_seconds >= self.settings.search_limit.as_secs_f64();
+        failing(&row.timed, self.settings.confirm_limit).is_some()
+            || (is_late && self.target.family() == self.reference.family())
     }
 
     /// The reference's runs, up to the first that is not quick; the first of them if all are and agree.
@@ -244,6 +268,7 @@ impl Confirmation<'_> {
     fn target_runs(
         &self,
         script: &Script,
+        claim: &RunRow,
         ledger: &Ledger<'_>,
         interrupt: &Interrupt,
     ) -> Result<Vec<RunRow>, OracleError> {
@@ -254,7 +279,7 @@ impl Confirmation<'_> {
                 return Ok(None);
             }
             let row = ledger.run(Step::Confirm(number), self.target, &question, interrupt)?;
-            if failing(&row.timed, self.settings.confirm_limit).is_none() {
+            if !self.fails(&row, claim) {
                 ended.store(true, Ordering::Relaxed);
             }
             Ok(Some(row))

@@ -4,6 +4,7 @@ mod causes;
 mod defects;
 mod error;
 mod escape;
+pub(crate) mod junit;
 pub mod figure;
 mod page;
 mod plots;

@@ -166,6 +166,7 @@ impl<'a> Lexer<'a> {
             b'|' => self.quoted(position),
             b':' => self.keyword(position),
             b'#' => self.bits(position),
+            0x1b => self.unexpected(position, "a token of SMT-LIB (remove the terminal's colour codes)"),
             b'`' => self.unexpected(position, "a token of SMT-LIB (remove the Markdown around the script)"),
             _ if is_symbol_byte(byte) => {
                 let end = self.skip(position, SYMBOL);

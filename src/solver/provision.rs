@@ -32,6 +32,7 @@ use super::installed::Solver;
 use super::process::{Interrupt, ProcessError, find_program};
 use super::profile::{Profile, Profiles, SolverSpec, Source, Version};
 pub use error::ProvisionError;
+pub(crate) use newest::releases;
 pub use newest::{known_profiles, provide_newest};
 pub use preload::preload_library;
 pub use probe::{probe, self_test};

@@ -52,6 +52,8 @@ impl Issue<'_> {
         let mut text = format!(
             "{target} {} in {} of {} runs{seeds}.",
             match failing {
+                Failing::Slow if let Some(time) = self.confirmed.answered_after() =>
+                    format!("needs {time:.1} s of CPU time or more"),
                 Failing::Slow =>
                     format!("gives no answer within {} s of CPU time", settings.confirm_limit.as_secs_f64()),
                 Failing::GivesUp => "gives up (`unknown`)".to_owned(),

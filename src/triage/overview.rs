@@ -74,7 +74,7 @@ pub enum Reason {
 }
 
 /// What stopped a triage.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, serde::Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Stopped {
     /// The user.

@@ -199,6 +199,9 @@ impl Defect {
         match (&self.confirmed, &self.not_confirmed) {
             (None, _) if self.confirmed_by_run => "by the run",
             (None, None) => "not tried",
+            (Some(Known::Now(confirmed)), _) if confirmed.answered_after().is_some() && self.severity.class == 3 => {
+                "slower"
+            }
             (Some(Known::Now(confirmed)), _) if confirmed.profile.seeds == 0 && self.severity.class == 3 => "confirmed",
             _ => self.severity.label(),
         }

@@ -21,6 +21,7 @@ mod explain_real;
 mod fuzzsmt_experiment;
 mod fuzzsmt_real;
 mod ground_terms;
+mod guard;
 mod hostile_names;
 mod hostile_solver;
 mod hunt_experiment;

@@ -17,8 +17,9 @@ use crate::support::installed::solver;
 const REPORTS: &str = "MULSTRINGFUZZ_TEST_REPORTS";
 const HUNT: &str =
     "hunt --seeds seeds --shuffle --limit 500ms --solver z3str3 --solver cvc4 --solver z3@5.5.0 --strategy";
-const RUN: &str =
-    "fuzz --target z3str3 --reference cvc4 --instrumented none --limit 500ms --confirm-limit 500ms --budget 8s";
+const RUN: &str = "fuzz --target z3str3 --reference cvc4 --instrumented none --limit 500ms --confirm-limit 500ms --seeds slow --pop 2 --no-hunt";
+const SLOW: &str =
+    r#"(declare-const a String)(declare-const b String)(assert (distinct "" (str.replace "" b a)))(check-sat)"#;
 /// These solvers get each of them wrong.
 const SEEDS: [&str; 4] = [
     "(assert (and (str.< \"b\" \"1\") (= (str.len s) 2)))(assert (str.prefixof t s))(check-sat)",
@@ -86,10 +87,12 @@ fn reports_of_stopped_runs_and_hunts_agree_with_a_rerun() {
             format!("(set-logic ALL)(declare-const s String)(declare-const t String)(declare-const r Int){seed}"),
         );
     }
+    folder.write("slow/a.smt2", SLOW);
+    let mut has_defect = false;
     let (wanted, mut checked) = (std::env::var(REPORTS).map_or(10, |it| it.parse().expect("a number")), 0);
     for round in 0..10 * wanted {
         let (command, longest) = match round % 5 {
-            2 => (RUN.to_owned(), 12_000),
+            2 => (RUN.to_owned(), 20_000),
             4 => (format!("{HUNT} storm"), 4000),
             _ => (format!("{HUNT} none"), 4000),
         };
@@ -107,10 +110,11 @@ fn reports_of_stopped_runs_and_hunts_agree_with_a_rerun() {
             check(&folder, &report);
             println!("{} agrees", report.display());
             checked += 1;
+            has_defect |= report.ends_with("report.md");
         }
-        if checked >= wanted {
+        if checked >= wanted && has_defect {
             return;
         }
     }
-    panic!("only {checked} reports were written");
+    panic!("only {checked} reports were written, or none on a slow script");
 }

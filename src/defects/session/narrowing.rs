@@ -29,7 +29,7 @@ impl Session {
     /// The narrowed form or a dismissal, and the parts that are slow without what it needs.
     pub(super) fn narrowed(&self, entry: &Entry, work: &Work<'_>) -> Result<(Fact, Vec<Script>), OracleError> {
         let cores = self.cores(work, &|| false);
-        let (quick, careful) = (self.slow(&cores)?, cores.slow());
+        let (quick, careful) = (self.slow(&cores, work)?, cores.slow().giving_up(work.gives_up));
         // Most candidates of the ladder are answered soon after its last step, so they get the longer check first.
         let script = match self.opened(entry, if entry.found.individual.is_some() { &careful } else { &quick }, work)? {
             Ok(script) => script,
@@ -101,7 +101,7 @@ impl Session {
         let without_needed = without_needed.filter(|without| narrowed != asserted && *without != asserted);
         // A check of its own, because the reference may need longer for a part than for the whole.
         let if_slow = |part: Script| -> Result<_, OracleError> {
-            Ok(looks_slow(&self.slow(&self.cores(work, &|| false))?, &part, work)?.then_some(part))
+            Ok(looks_slow(&self.slow(&self.cores(work, &|| false), work)?, &part, work)?.then_some(part))
         };
         let mut parts = Vec::new();
         if let Some(rest) = rest {
@@ -124,9 +124,18 @@ impl Session {
         missing_rewrites: Operators,
         work: &Work<'_>,
     ) -> Result<Signature, OracleError> {
-        let (Signature { operators, known_limit, .. }, regression) = (Signature::of(script), self.has_versions());
+        let (Signature { operators, known_limit, theory, .. }, regression) =
+            (Signature::of(script), self.has_versions());
         let sufficient = self.is_sufficient(script, &missing_rewrites, work)?;
-        Ok(Signature { operators, missing_rewrites, sufficient, regression, known_limit: known_limit && !regression })
+        Ok(Signature {
+            operators,
+            missing_rewrites,
+            sufficient,
+            regression,
+            theory,
+            gives_up: work.gives_up,
+            known_limit: known_limit && !regression,
+        })
     }
 }
 

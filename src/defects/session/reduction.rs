@@ -30,7 +30,7 @@ impl Session {
     /// The reduced form or a dismissal. After an interrupt it is a narrowed form, from which the next reduction goes on.
     pub(super) fn reduced(&self, entry: &Entry, work: &Work<'_>) -> Result<Option<Fact>, OracleError> {
         let cores = self.cores(work, &|| false);
-        let slow = self.slow(&cores)?;
+        let slow = self.slow(&cores, work)?;
         let ended_early = &AtomicBool::new(false);
         let mut result = self.reduction(entry.script(), entry, ended_early, work)?;
         // Narrowing relies on quick checks, which may have misled it.
@@ -72,7 +72,7 @@ impl Session {
     ) -> Result<Result<Reduction, Dismissal>, OracleError> {
         let is_over = || work.is_over();
         let cores = self.cores(work, &is_over);
-        let slow = self.slow(&cores)?;
+        let slow = self.slow(&cores, work)?;
         // The ladder's last step is shorter than the limit, and the reduction of a script that is answered would be in vain.
         if entry.found.individual.is_some() && entry.reduced.is_none() {
             let run = slow.screen_target(script, None, cores.limit, work.interrupt)?;

@@ -56,8 +56,8 @@ pub(super) fn of_defect(store: &Store, list: &List, index: usize) -> BTreeMap<St
         if entry.reduced.is_some() || place <= MOST_UNREDUCED {
             let stem = format!("{WITNESSES}/{:.100}", internal_errors::file_name(&entry.found.name));
             let name = Some(format!("{stem}.smt2")).filter(|name| !files.contains_key(name));
-            let script = if entry.reduced.is_some() { entry.reported() } else { &entry.found.script.0 };
-            files.insert(name.unwrap_or_else(|| format!("{stem}-{place}.smt2")), setting.text(script));
+
+            files.insert(name.unwrap_or_else(|| format!("{stem}-{place}.smt2")), setting.text(entry.witness()));
         }
     }
     files

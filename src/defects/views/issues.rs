@@ -28,7 +28,7 @@ pub(super) fn of_defect(store: &Store, list: &List, index: usize) -> Option<Text
     };
     let history = issue.history(setting.has_versions.then_some(&setting.conditions.reference));
     let markdown = issue.markdown_with(&history) + "\n### Cause\n\n" + &list.causes[index].explanation();
-    Some(Text { markdown, is_regression: history.is_regression() })
+    Some(Text { markdown, is_regression: history.is_regression() || list.causes[index].culprit.is_some() })
 }
 
 /// One issue with each cause once, regressions first. Known limits are left out. `None` if nothing remains.

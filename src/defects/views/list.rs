@@ -75,6 +75,7 @@ impl List {
         json["cause"] = serde_json::to_value(&self.causes[index]).unwrap_or_default();
         let confirmed = self.triage.defects[index].confirmed.as_ref().and_then(Known::now);
         json["answer_verified"] = confirmed.map(|it| it.verification.is_verified()).into();
+        json["kind"] = confirmed.map(crate::oracle::performance::Confirmed::kind).into();
         json["stuck"] = self.causes[index].location.as_ref().map(crate::explain::Location::json).unwrap_or_default();
         json
     }
@@ -115,7 +116,7 @@ fn row(store: &Store, cause: &Cause) -> (Defect, CauseReport, Vec<usize>) {
     let ids: Vec<usize> = links.iter().map(|&(id, _)| id).collect();
     let judged = best.judged.as_deref();
     let evidence = judged.and_then(|judged| judged.evidence());
-    let Explained { variants, limit_seconds, versions, where_time_goes, growth } =
+    let Explained { variants, cures, limit_seconds, versions, where_time_goes, growth } =
         best.explained.as_deref().cloned().unwrap_or_default();
     let other_versions = versions.iter().flat_map(crate::matrix::Matrix::releases).map(|it| Release::total(&it)).sum();
     let title = judged.and_then(|judged| judged.report.lines().next()?.strip_prefix("# "));
@@ -157,6 +158,9 @@ fn row(store: &Store, cause: &Cause) -> (Defect, CauseReport, Vec<usize>) {
         missing_rewrite: !key.missing_rewrites.is_empty(),
         sufficient: best.is_sufficient(),
         known_limit: key.known_limit,
+        theory: key.theory,
+        cures,
+        culprit: ids.iter().find_map(|&id| store.entries[id].culprit.clone()),
         function: best.location.as_ref().and_then(|location| location.function()).map(str::to_owned),
         joined: links.into_iter().map(|(_, link)| cause.joined(link)).collect(),
         location: best.location.as_deref().cloned(),

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use super::earlier::Earlier;
+use super::job_summary;
 use crate::defects::views::LIST;
 use crate::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::job::recorded::recorded;
@@ -10,7 +12,7 @@ use crate::record::format::{Aftermath, DefectState, Environment, Summary};
 use crate::record::{RunDirectory, names, open_defects, read_json};
 use crate::solver::profile::SolverSpec;
 
-/// Brings the counts of a run's summary up to date with its folders, and writes it. Returns how many wrong answers, wrong
+/// Brings the counts of a run's summary up to date with its folders, and writes it. Returns how many new wrong answers, wrong
 /// models and crashes of the run's two solvers its hunt found.
 ///
 /// # Errors
@@ -24,14 +26,14 @@ pub(in crate::job) fn recount(run: &RunDirectory, summary: &mut Summary) -> anyh
         (aftermath.distinct_defects, aftermath.untriaged_defects) = (Some(summary.defects), Some(0));
         aftermath.triage = Some(format!("{}/{LIST}", names::TRIAGE));
     }
-    let mut own = 0;
+    let (earlier, mut own) = (Earlier::read(root)?, Vec::new());
     if let Some(outcome) = read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT))? {
         let (config, environment) = recorded(root)?;
         let solvers =
             [label(&config.target, "target", &environment)?, label(&config.reference, "reference", &environment)?];
         // The hunt of an older run has findings about helper solvers among the others.
         let is_own = |defect: &&Defect| defect.kind.is_wrong() && defect.solvers.iter().any(|it| solvers.contains(it));
-        own = outcome.defects.iter().filter(is_own).count() as u64;
+        own = outcome.defects.iter().filter(is_own).filter(|it| !earlier.has_finding(it)).cloned().collect();
         aftermath.wrong_answers = Some(outcome.wrong_answers() as u64);
         aftermath.other_findings = Some(outcome.other_findings() as u64);
         aftermath.alike_findings = Some(outcome.alike_findings() as u64);
@@ -40,11 +42,12 @@ pub(in crate::job) fn recount(run: &RunDirectory, summary: &mut Summary) -> anyh
     }
     summary.aftermath = aftermath;
     run.write(names::SUMMARY, &serde_json::to_vec_pretty(summary)?)?;
-    Ok(own)
+    job_summary::write(run, summary, &own, &earlier)?;
+    Ok(own.len() as u64)
 }
 
 /// What the run's solver in this role is called in the record of a hunt: its name with its version and options.
-fn label(named: &str, role: &str, environment: &Environment) -> anyhow::Result<String> {
+pub(in crate::job) fn label(named: &str, role: &str, environment: &Environment) -> anyhow::Result<String> {
     let mut spec = SolverSpec::parse(named)?;
     if let Some(solver) = environment.solvers.get(role) {
         spec.version = Some(solver.version.parse()?);

@@ -4,20 +4,21 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use super::roles::{Roles, logic_of};
+use super::roles::Roles;
 use crate::campaign::Source;
-use crate::config::Config;
+use crate::config::{Config, Screening};
 use crate::defects::{Session, Solvers};
 use crate::evaluate::individual::{Individual, Observation, Screened};
 use crate::evaluate::{Evaluate, EvaluateError, Evaluator, Observe};
-use crate::generator::{Generator, Swarm};
+use crate::generator::{Generator, Swarm, graded, logic_of};
 use crate::oracle::performance::ConfirmSettings;
 use crate::oracle::prover::Prover;
 use crate::random::rng_for;
 use crate::screen::{Account, Ladder, Rungs};
 use crate::search::Crowding;
+use crate::smtlib::fragment::Fragment;
 use crate::smtlib::script::Script;
-use crate::solver::fragments::shared_fragment;
+use crate::solver::fragments::{LOGIC, shared_fragment};
 use crate::solver::process::Interrupt;
 use crate::solver::provision::{ProvisionError, probe};
 
@@ -30,6 +31,7 @@ pub(super) struct Bench {
     pub(super) session: Session,
     /// The ladder's limits, if the run has one.
     rungs: Option<Rungs>,
+    unknown_counts: bool,
     account: Account,
 }
 
@@ -48,12 +50,13 @@ impl Bench {
             soft_limit: config.observe_soft_limit.filter(|&limit| limit > 0),
             max_trace_lines: config.trace_max_lines,
         };
-        let fragment = shared_fragment(&target, &reference, logic_of(config))?;
+        let fragment = shared_fragment(&target, &reference, logic_of(&config.generator).unwrap_or(LOGIC))?;
         let solvers = Solvers { target: target.clone(), reference: reference.clone(), further, verifiers, fragment };
         let limits = ConfirmSettings::new(config.confirm.limit, config.limit);
         Ok(Bench {
             session: Session::new(solvers, limits, config.known_patterns(), jobs).context("cannot start threads")?,
             rungs: None,
+            unknown_counts: false,
             account: Account::default(),
             evaluator: Evaluator {
                 target,
@@ -67,8 +70,8 @@ impl Bench {
     }
 
     /// Limits of a ladder that fit this target and machine.
-    pub(super) fn calibrated(&self, interrupt: &Interrupt) -> Result<Rungs, EvaluateError> {
-        let swarm = Swarm::new(&self.session.fragment, 0);
+    pub(super) fn calibrated(&self, config: &Config, interrupt: &Interrupt) -> Result<Rungs, EvaluateError> {
+        let swarm = swarm(&config.generator, &self.session.fragment, 0);
         let scripts: Vec<Script> =
             (0..CALIBRATION_SCRIPTS).map(|slot| swarm.generate(&mut rng_for(0, 0, slot))).collect();
         let solvers = (self.session.target.screening(interrupt).solver(), self.session.references.screening(interrupt));
@@ -85,13 +88,14 @@ impl Bench {
     }
 
     /// Lets it evaluate by a ladder with these limits, if there are any.
-    pub(super) fn with_ladder(self, rungs: Option<Rungs>, interrupt: &Interrupt) -> Self {
+    pub(super) fn with_ladder(self, screening: &Screening, interrupt: &Interrupt) -> Self {
+        let Screening { ladder: rungs, unknown_counts, .. } = *screening;
         if rungs.is_some() {
             // Now, so that the user learns at the start which solver gets no fork server.
             self.session.target.screening(interrupt);
             self.session.references.screening(interrupt);
         }
-        Bench { rungs, ..self }
+        Bench { rungs, unknown_counts, ..self }
     }
 
     /// These solvers as the source of a campaign's evaluations.
@@ -114,8 +118,15 @@ impl Evaluate for Bench {
         let Some(rungs) = self.rungs else { return self.evaluator.screen(individual, is_known, interrupt) };
         let (target, references) =
             (self.session.target.screening(interrupt).solver(), self.session.references.screening(interrupt));
-        Ladder { target, references, rungs, account: &self.account, observe: &self.evaluator.observe }
-            .climb(individual, is_known, interrupt)
+        Ladder {
+            target,
+            references,
+            rungs,
+            unknown_counts: self.unknown_counts,
+            account: &self.account,
+            observe: &self.evaluator.observe,
+        }
+        .climb(individual, is_known, interrupt)
     }
 
     fn limit(&self) -> Duration {
@@ -128,5 +139,14 @@ impl Evaluate for Bench {
             ProvisionError::Interrupted | ProvisionError::InterruptedProbe => EvaluateError::Interrupted,
             error => EvaluateError::Unusable(error),
         })
+    }
+}
+
+/// Small fresh scripts of a generator, each with some of the operators.
+pub(super) fn swarm(generator: &str, fragment: &Fragment, seed: u64) -> Box<dyn Generator> {
+    if logic_of(generator).is_some() {
+        Box::new(Swarm::new(fragment, seed))
+    } else {
+        Box::new(graded::Easy(graded::families(generator)))
     }
 }

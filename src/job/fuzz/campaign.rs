@@ -4,7 +4,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context;
 
-use super::bench::Bench;
+use super::bench::{Bench, swarm};
+use super::earlier::Earlier;
 use super::roles::Roles;
 use super::{ScreeningAsked, old_replay, seeds};
 use crate::campaign::{Campaign, CampaignError, Report, Reserve, Setup, Source, migrate};
@@ -12,7 +13,7 @@ use crate::config::{Config, Resolved, Screening, Settings};
 use crate::console::Console;
 use crate::defects::{Examine, Store};
 use crate::generator::stringfuzz::Stringbreak;
-use crate::generator::{Generator, Grammar, Swarm, grammar, is_about_strings};
+use crate::generator::{Generator, Grammar, graded, grammar, is_about_strings};
 use crate::job::known::add_known;
 use crate::job::recorded::{load_theories, recorded};
 use crate::record::format::{Aftermath, LineTable};
@@ -72,8 +73,9 @@ impl Ground<'_> {
         let is_stringbreak = self.config.variant.strategy() == Strategy::SingleObjective && is_about_strings(&fragment);
         let grammar: Box<dyn Grammar> =
             if is_stringbreak { Box::new(Stringbreak::new(&fragment)) } else { grammar(&fragment) };
-        let swarm = self.config.variant.uses_swarm().then(|| Swarm::new(&fragment, self.config.seed));
-        let fresh: &dyn Generator = swarm.as_ref().map_or(grammar.as_ref(), |swarm| swarm);
+        let swarm =
+            self.config.variant.uses_swarm().then(|| swarm(&self.config.generator, &fragment, self.config.seed));
+        let fresh: &dyn Generator = swarm.as_deref().unwrap_or(grammar.as_ref());
         let pool = rayon::ThreadPoolBuilder::new().num_threads(self.jobs).build().context("cannot start threads")?;
         let Config { target, reference, variant, seed, .. } = self.config;
         self.console.title(&format!("{target} against {reference}, {variant}, seed {seed}"));
@@ -103,7 +105,8 @@ fn fragment(resolved: &Resolved) -> anyhow::Result<Fragment> {
 /// Begins a campaign, recorded in `out`.
 pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console: &Console) -> anyhow::Result<Report> {
     let Asked { settings, screening, known, profiles, jobs, reserve } = asked;
-    let mut config = Config::resolve(settings)?;
+    let mut earlier = Earlier::at(known)?;
+    let mut config = Config::resolve(Settings { seed: settings.seed.or(earlier.next_seed), ..settings })?;
     load_theories(&config)?;
     // Whatever the user got wrong must not leave a folder in the way of the next try, so that it is made last.
     RunDirectory::check_free(out)?;
@@ -129,15 +132,28 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     let bench = Bench::new(roles, &config, jobs)?;
     let mut store = Store::new(out, bench.session.setting());
     known.iter().try_for_each(|path| add_known(&mut store, path))?;
-    let ladder = has_ladder.then(|| bench.calibrated(interrupt)).transpose()?;
-    let bench = bench.with_ladder(ladder, interrupt);
-    let small_slots = if has_ladder { bench.small_slots(config.population) } else { 0 };
+    let ladder = has_ladder.then(|| bench.calibrated(&config, interrupt)).transpose()?;
+    let scheduled =
+        has_ladder && (config.generator == graded::SEEDS || !graded::families(&config.generator).is_empty());
+    let small_slots = if has_ladder && !scheduled { bench.small_slots(config.population) } else { 0 };
+    let unknown_counts = has_ladder && store.setting().has_versions;
+    let screening = Screening {
+        further_references,
+        small_slots,
+        small_skipped: earlier.small_scripts,
+        scheduled,
+        unknown_counts,
+        ladder,
+    };
+    let bench = bench.with_ladder(&screening, interrupt);
+    earlier.recheck(&mut store, &bench.session, interrupt)?;
     let directory = RunDirectory::create(out)?;
     for note in &notes {
         console.say(note);
     }
     Journal::open(&directory)?;
-    write_screening(&directory, &Screening { further_references, small_slots, ladder })?;
+    write_screening(&directory, &screening)?;
+    earlier.write(&directory)?;
     store.save()?;
     let known = store.known();
     if !known.is_empty() {
@@ -183,7 +199,7 @@ pub(crate) fn resume(
          sources with the same compiler, or begin a new run"
     );
     Journal::open(&directory)?;
-    let bench = Bench::new(roles, &config, jobs)?.with_ladder(as_begun.ladder, interrupt);
+    let bench = Bench::new(roles, &config, jobs)?.with_ladder(&as_begun, interrupt);
     let ground = Ground { config: &config, lines: &lines, seeds: &seeds, jobs, reserve, interrupt, console };
     ground.setup(bench.source(), |setup| {
         let directory =

@@ -14,7 +14,7 @@ use crate::job::solvers::{further_references, verifiers};
 use crate::oracle::machine::Machine;
 use crate::oracle::references::Reference;
 use crate::record::format::{Environment, LineTable, SolverRecord};
-use crate::solver::fragments::{LOGIC, rejected};
+use crate::solver::fragments::rejected;
 use crate::solver::installed::Solver;
 use crate::solver::process::{Following, Interrupt};
 use crate::solver::profile::SolverSpec;
@@ -25,7 +25,7 @@ const NONE: &str = "none";
 
 /// The logic of a run's scripts, which its generator decides.
 pub(super) fn logic_of(config: &Config) -> &'static str {
-    generator::logic_of(&config.generator).unwrap_or(LOGIC)
+    generator::logic_of(&config.generator).unwrap_or(generator::graded::LOGIC)
 }
 
 /// Refuses a solver whose profile rejects a theory that the logic is about: it would refuse every script.

@@ -3,6 +3,7 @@
 use anyhow::ensure;
 
 use crate::config::{Config, ConfigError, Screening, is_another};
+use crate::generator::{self, graded};
 use crate::oracle::model_search;
 use crate::search::Variant;
 
@@ -31,6 +32,12 @@ impl ScreeningAsked {
             has_ladder || self.further_references.is_empty(),
             "only the ladder of limits asks several references: name one, or use the variant diverse without --no-ladder"
         );
+        ensure!(
+            has_ladder || generator::logic_of(&config.generator).is_some(),
+            "--generator {} needs the variant diverse without --no-ladder",
+            config.generator
+        );
+        ensure!(config.generator != graded::SEEDS || config.seeds.is_some(), "--generator seeds needs --seeds");
         Ok(has_ladder)
     }
 

@@ -56,7 +56,10 @@ fn seed(path: &Path, fragment: &Fragment) -> anyhow::Result<Script> {
     let text = input::read(path)?;
     let script = parse(&text, &name, &ParseOptions::default())?;
     let script = normalise_seed(&script)?;
-    fragment.admits(&script)?;
+    // Where all theories are searched, the solvers decide what they take.
+    if fragment.logic.as_str() != crate::generator::graded::LOGIC {
+        fragment.admits(&script)?;
+    }
     Ok(script.compacted())
 }
 

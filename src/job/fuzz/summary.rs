@@ -3,13 +3,14 @@
 use std::io::Write;
 
 use super::Fuzzed;
+use super::earlier::Earlier;
 use crate::defects::views::{HAS_CAUSE, causes_in};
 use crate::hunt::outcome::names::HELPERS;
 use crate::job::instances::instances_in;
 use crate::number::counted;
 use crate::oracle::suspicion::Suspicion;
-use crate::record::format::{Aftermath, Summary};
-use crate::record::{DefectStore, names};
+use crate::record::format::{Aftermath, EvaluationRow, Summary};
+use crate::record::{DefectStore, each_row, names, read_screening};
 use crate::shell::quote;
 use crate::smtlib::printer::assertions_in_brief;
 use crate::solver::installed::is_same_file;
@@ -38,6 +39,7 @@ impl Fuzzed {
     fn text(&self) -> String {
         let mut lines = vec![self.search(), self.defects()];
         lines.extend(self.each_defect());
+        lines.extend(self.known());
         lines.extend(self.list());
         lines.extend(self.learned());
         lines.extend(self.wrong_answers());
@@ -46,6 +48,7 @@ impl Fuzzed {
             helpers.is_dir().then(|| format!("not counted: findings about helper solvers, see {}", helpers.display())),
         );
         lines.push(self.result_set());
+        lines.extend(self.trivial());
         lines.extend(self.trouble());
         lines.extend(self.next());
         lines.join("\n") + "\n"
@@ -88,6 +91,23 @@ impl Fuzzed {
         let shares = shares.into_iter().flatten().collect::<Vec<_>>().join(", ");
         let shares = if shares.is_empty() { shares } else { format!(" ({shares})") };
         format!("{found}{shares}, {refuted} refuted")
+    }
+
+    /// Which of the known defects are fixed now.
+    fn known(&self) -> Vec<String> {
+        let (fixed, open): (Vec<_>, Vec<_>) =
+            Earlier::read(&self.root).unwrap_or_default().defects.into_iter().partition(|(_, it)| it.fixed);
+        let open = (!open.is_empty()).then(|| format!("not fixed yet: {}", counted(open.len(), "known defect")));
+        fixed.iter().map(|(name, it)| format!("fixed: {name}: {}", it.cause)).chain(open).collect()
+    }
+
+    /// A warning if fewer than one script in fifty gave the target real work.
+    fn trivial(&self) -> Option<String> {
+        let first = read_screening(&self.root).ok()?.ladder?.first.as_secs_f64();
+        let table = self.root.join(names::EVALUATIONS);
+        let (all, rows) = (self.summary.evaluations as usize, each_row::<EvaluationRow>(&table).ok()?);
+        let worked = rows.flatten().filter(|row| row.target_seconds >= first).take(all / 50).count();
+        (all >= 200 && worked < all / 50).then(|| format!("warning: {} of {all} scripts were trivial (under {:.0} ms), so this run says little; try a longer budget, another --generator, or --seeds", all - worked, 1e3 * first))
     }
 
     fn learned(&self) -> Option<String> {

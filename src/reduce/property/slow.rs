@@ -96,6 +96,8 @@ pub struct Slow<'a> {
     /// Whether a new process was slow for the whole limit on any script.
     has_held: AtomicBool,
     shortest_look: Duration,
+    /// Whether the target must say `unknown` within the limit, instead of using it up.
+    gives_up: bool,
     /// With short looks: the reference's limit in them, fitted to its run on the first script that is slow.
     reference_look: OnceLock<Duration>,
 }
@@ -113,6 +115,7 @@ impl<'a> Slow<'a> {
             unsettled_looks: AtomicU32::new(0),
             has_held: false.into(),
             shortest_look: SHORTEST_LOOK,
+            gives_up: false,
             reference_look: OnceLock::new(),
         }
     }
@@ -121,6 +124,14 @@ impl<'a> Slow<'a> {
     pub(crate) fn with_looks_of(self, shortest_look: Duration) -> Self {
         let share = AtomicU32::new(self.settings.limit.div_duration_f64(shortest_look).ceil() as u32);
         Slow { share, shortest_look, ..self }
+    }
+
+    pub(crate) fn giving_up(self, gives_up: bool) -> Self {
+        Slow { gives_up, ..self }
+    }
+
+    fn fails(&self, target: &Timed, limit: Duration) -> bool {
+        if self.gives_up { matches!(target.answer, Answer::Unknown(_)) } else { ran_out(target, limit) }
     }
 
     /// The reference's run, with its check of its own model if `checked`.
@@ -253,7 +264,7 @@ impl Property for Slow<'_> {
         };
         let question = Question { script, seed: None, limit, check_model: false };
         let timed = self.run_target(rigour.prover(self.target, interrupt), &question, interrupt)?;
-        if !ran_out(&timed, limit) {
+        if !self.fails(&timed, limit) {
             return Ok(if timed.answer.is_solved() { Judgement::TargetAnswers } else { Judgement::Fails });
         }
         if self.shortest_look < SHORTEST_LOOK {

@@ -1,7 +1,7 @@
 //! The newest release of a package: asked for at `setup`, and remembered, so that a name without a version means the same
 //! until the next one.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -9,6 +9,7 @@ use serde::Deserialize;
 
 use super::{Cache, ProvisionError, Setup, Step, provide, record, tool};
 use crate::solver::installed::Solver;
+use crate::solver::process::Interrupt;
 use crate::solver::profile::{ProfileError, Profiles, SolverSpec, Version};
 
 /// The built-in profiles and those of `file`. A solver whose releases are followed has the version that `setup` found last,
@@ -95,6 +96,26 @@ fn newest_release(package: &str, setup: &Setup<'_>) -> Result<Version, Provision
 fn version_of(release: &Version) -> Version {
     let short = release.as_str().strip_suffix(".0").filter(|_| release.part_count() == 4);
     short.and_then(|text| text.parse().ok()).unwrap_or_else(|| release.clone())
+}
+
+/// The versions of a package of the Python package index that have a wheel for this machine, oldest first.
+pub(crate) fn releases(package: &str, interrupt: &Interrupt) -> Result<Vec<Version>, ProvisionError> {
+    let purpose = format!("list the releases of {package}");
+    let command = tool::python(&purpose)?.args([
+        "-m",
+        "pip",
+        "--disable-pip-version-check",
+        "index",
+        "versions",
+        "--only-binary=:all:",
+        package,
+    ]);
+    let output = tool::succeed(command, &purpose, interrupt)?.stdout_text();
+    let Some(listed) = output.lines().find_map(|line| line.strip_prefix("Available versions:")) else {
+        return Err(ProvisionError::ToolFailed { purpose, exit: "no list of versions".to_owned(), output });
+    };
+    let versions = listed.split(',').filter_map(|it| it.trim().split(".post").next()?.parse().ok());
+    Ok(versions.map(|it| version_of(&it)).collect::<BTreeSet<_>>().into_iter().collect())
 }
 
 #[cfg(test)]

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use super::Slow;
 use crate::evaluate::individual::Timed;
-use crate::evaluate::runtime::ran_out;
 use crate::oracle::OracleError;
 use crate::oracle::candidate::{REFERENCE_SHARE, is_quick};
 use crate::oracle::prover::Question;
@@ -61,10 +60,10 @@ impl Slow<'_> {
         if let Some(refusal) = refusal(target, &timed.answer) {
             return Ok(Err(refusal));
         }
-        if ran_out(&timed, limit) {
+        if self.fails(&timed, limit) {
             return Ok(Ok(timed));
         }
-        if timed.answer == Answer::Timeout {
+        if timed.answer == Answer::Timeout && !self.gives_up {
             return Ok(Err(format!(
                 "{target} stopped after {:.2} s of CPU time: remove a time limit of its own, such as the script's :timeout",
                 timed.cpu_seconds

@@ -1,0 +1,30 @@
+//! `regress`, `bisect` and `export`. The released list of subcommands cannot get further ones.
+
+use std::io::Write;
+
+use crate::exit::Status;
+use crate::job::guard::bisect::Bisect;
+use crate::job::guard::export::Export;
+use crate::job::guard::regress::Regress;
+use crate::solver::process::Interrupt;
+
+#[derive(Debug, clap::Subcommand)]
+pub(crate) enum Guard {
+    /// Test a solver on known defects: exit code 0 if it answers all correctly and in time, else 1
+    Regress(Regress),
+    /// Find the first bad release or commit of each defect
+    Bisect(Bisect),
+    /// Write defects as regression tests of Z3's or cvc5's suite
+    Export(Export),
+}
+
+impl Guard {
+    pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+        match self {
+            Guard::Regress(args) => return args.run(interrupt, output),
+            Guard::Bisect(args) => args.run(interrupt, output)?,
+            Guard::Export(args) => args.run(interrupt, output)?,
+        }
+        Ok(Status::Done)
+    }
+}

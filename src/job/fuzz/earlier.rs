@@ -1,0 +1,122 @@
+//! What a run takes from the runs that `--known` names, beside their causes: `earlier.json`.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use serde::{Deserialize, Serialize};
+
+use crate::defects::{Dismissal, Fact, Session, Store};
+use crate::hunt::likeness::Likeness;
+use crate::hunt::outcome::{Defect, Outcome, names as hunt_names};
+use crate::job::instances::sorted;
+use crate::job::known::whole_record;
+use crate::job::recorded::recorded;
+use crate::oracle::prover::{Prover, Question};
+use crate::record::{RunDirectory, names, read_json, read_screening, read_summary};
+use crate::solver::process::Interrupt;
+
+const FILE: &str = "earlier.json";
+
+#[derive(Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Earlier {
+    /// A seed that none of them had.
+    #[serde(skip)]
+    pub(super) next_seed: Option<u64>,
+    /// How far they came among the smallest scripts.
+    #[serde(skip)]
+    pub(super) small_scripts: u16,
+    /// Their defects by name.
+    pub(super) defects: BTreeMap<String, KnownDefect>,
+    /// Their wrong answers, wrong models and crashes: the shape of each, and what similar ones share.
+    findings: Vec<(String, Option<Likeness>)>,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct KnownDefect {
+    pub(super) cause: String,
+    /// Whether the target answers all its witnesses now.
+    pub(super) fixed: bool,
+}
+
+impl Earlier {
+    pub(super) fn at(paths: &[PathBuf]) -> anyhow::Result<Self> {
+        let mut earlier = Earlier::default();
+        paths.iter().try_for_each(|path| earlier.add(whole_record(path)))?;
+        Ok(earlier)
+    }
+
+    /// What the run in `root` has taken.
+    pub(super) fn read(root: &Path) -> anyhow::Result<Self> {
+        Ok(read_json(&root.join(FILE))?.unwrap_or_default())
+    }
+
+    pub(super) fn write(&self, run: &RunDirectory) -> anyhow::Result<()> {
+        if !self.defects.is_empty() || !self.findings.is_empty() {
+            run.write(FILE, &serde_json::to_vec_pretty(self)?)?;
+        }
+        Ok(())
+    }
+
+    fn add(&mut self, path: &Path) -> anyhow::Result<()> {
+        if !path.is_dir() {
+            return Ok(());
+        }
+        let own = read_json::<Outcome>(&path.join(hunt_names::HUNT))?.unwrap_or_default().defects;
+        for finding in own.into_iter().map(|it| (it.shape, it.likeness)).chain(Earlier::read(path)?.findings) {
+            if !self.findings.contains(&finding) {
+                self.findings.push(finding);
+            }
+        }
+        if !RunDirectory::is_begun(path) {
+            return sorted(path)?.iter().try_for_each(|below| self.add(below));
+        }
+        // TOML has no larger numbers.
+        self.next_seed = self.next_seed.max(Some(recorded(path)?.0.seed.wrapping_add(1) % (1 << 63)));
+        let (screening, generations) =
+            (read_screening(path)?, read_summary(path)?.map_or(0, |summary| summary.generations));
+        // After some nights the smallest scripts are worth another try.
+        let reached = screening.small_skipped.wrapping_add(generations.wrapping_mul(screening.small_slots) as u16);
+        self.small_scripts = self.small_scripts.max(reached);
+        self.add(&path.join(names::HUNT))
+    }
+
+    /// Tries the known defects on the target. A fixed one is not passed on to later runs, so that it fails them if it comes back.
+    pub(super) fn recheck(
+        &mut self,
+        store: &mut Store,
+        session: &Session,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<()> {
+        let mut witnesses = BTreeMap::<String, Vec<usize>>::new();
+        for (id, entry) in store.entries().iter().enumerate().filter(|(_, it)| it.found.name.starts_with("defect ")) {
+            witnesses.entry(entry.found.name.clone()).or_default().push(id);
+        }
+        for (name, ids) in witnesses {
+            let mut entries = ids.iter().map(|&id| &store.entries()[id]);
+            let cause = entries
+                .clone()
+                .filter_map(|it| it.signature())
+                .min_by_key(|it| it.vagueness())
+                .map(|it| it.key().to_string())
+                .unwrap_or_default();
+            let fixed = entries.try_fold(true, |fixed, entry| {
+                let question =
+                    Question { script: entry.script(), seed: None, limit: session.short_limit(), check_model: false };
+                anyhow::Ok(fixed && session.target.ask(&question, interrupt)?.timed.answer.is_solved())
+            })?;
+            for id in ids.into_iter().filter(|_| fixed) {
+                store.note(id, Fact::Dismissed(Dismissal::Answered));
+            }
+            self.defects.insert(name, KnownDefect { cause, fixed });
+        }
+        Ok(())
+    }
+
+    pub(super) fn has_finding(&self, finding: &Defect) -> bool {
+        self.findings.iter().any(|(shape, likeness)| match likeness.as_ref().zip(finding.likeness.as_ref()) {
+            Some((known, new)) => known.is_like_in_any_version(new),
+            None => *shape == finding.shape,
+        })
+    }
+}

@@ -1,0 +1,132 @@
+//! `regress`, `bisect`, `export` and the nightly job, on releases of Z3 and on copies with planted causes.
+
+use std::process::Command;
+
+use crate::support::folder::{Folder, has};
+
+const HEAD: &str = "(set-logic QF_S)(declare-const a String)(declare-const b String)";
+/// Z3 5.4.2 answers it, and 5.5.0 does not.
+const REGRESSION: &str = "(assert (= (str.indexof a b 2) (str.len a)))";
+/// Each is slow without one of the two rewrites.
+const WITNESSES: [&str; 2] = [
+    r#"(assert (distinct (str.prefixof a (str.from_int 7)) (str.prefixof a "7")))"#,
+    r#"(assert (= (str.to_int (str.++ b "a")) 0))"#,
+];
+const PLANTS: [&str; 2] = ["mk_str_itos", "mk_str_stoi"];
+
+/// A folder with the witnesses in `in/`, and with Z3s that have no, one and two plants as `z0`, `z1` and `z2`.
+fn planted() -> Folder {
+    let folder = Folder::new("", &["z3@5.4.2", "cvc5", "cvc4@1.8"]);
+    folder.link("z0", "z3@5.4.2");
+    for (count, witness) in (1..).zip(WITNESSES) {
+        let plants =
+            PLANTS.map(|it| format!("{{ function = 'seq_rewriter::{it}', returns = 5, generator = 'strings' }}"));
+        folder.write("plants.toml", format!("title = 'Plants'\nplants = [{}]\nscale.tiny = {{ solver = 'z3@5.4.2', budget = '200ms', arms = ['all-strings'] }}", plants[..count].join(",")));
+        folder.run(&format!("experiment run plants.toml --scale tiny --out {count}"));
+        std::fs::rename(folder.path(&format!("{count}/all-strings/z3")), folder.path(&format!("z{count}")))
+            .expect("a copy");
+        folder.write(&format!("in/{count}.smt2"), format!("{HEAD}{witness}(check-sat)"));
+    }
+    folder
+}
+
+fn git(folder: &Folder, words: &str) -> String {
+    let identity = ["-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false"];
+    let output = Command::new("git")
+        .current_dir(folder.path("repo"))
+        .args(identity)
+        .args(words.split(' '))
+        .output()
+        .expect("git");
+    assert!(output.status.success(), "{output:?}");
+    String::from_utf8_lossy(&output.stdout).into_owned()
+}
+
+#[test]
+fn regress_judges_every_answer_and_has_the_exit_codes_of_git_bisect() {
+    let folder = Folder::new(&format!("{HEAD}{REGRESSION}(check-sat)"), &["z3@5.4.2", "z3@5.5.0"]);
+    has(&folder.run("regress a.smt2 --target z3@5.4.2"), &["passes 1 of 1"]);
+    has(
+        &folder.ends(1, "regress a.smt2 --target z3@5.5.0 --limit 300ms --bisect --junit j.xml"),
+        &["no answer in 0.3 s"],
+    );
+    has(&folder.read("j.xml"), &["<failure"]);
+    folder.write("b.smt2", "; EXPECT: unsat\n; EXPECT: unsat\n(check-sat)(assert false)(check-sat)");
+    has(&folder.ends(1, "regress b.smt2 --target z3@5.4.2"), &["sat to query 1", "expected unsat"]);
+    for (code, line) in [
+        (3, "a.smt2 --target ./none"),
+        (125, "a.smt2 --target ./none --bisect"),
+        (2, "none --target z3@5.4.2"),
+        (128, "none --target z3@5.4.2 --bisect"),
+    ] {
+        folder.ends(code, &format!("regress {line}"));
+    }
+}
+
+#[test]
+fn an_exported_test_fails_from_the_release_that_bisect_names() {
+    let folder = Folder::new(&format!("{HEAD}{REGRESSION}(check-sat)"), &["z3@5.4.2", "z3@5.5.0", "cvc5", "cvc4@1.8"]);
+    for format in ["z3", "cvc5"] {
+        let said = folder.run(&format!("export a.smt2 --limit 1s --format {format} --out {format}"));
+        let name = said.split(".smt2").next().expect("a name");
+        if format == "z3" {
+            assert_eq!(folder.read(&format!("{name}.expected.out")), "sat\n");
+        } else {
+            assert!(folder.read(&format!("{name}.smt2")).starts_with("; EXPECT: sat\n(set-logic QF_SLIA)\n"));
+        }
+        folder.run(&format!("regress {format} --target z3@5.4.2"));
+    }
+    assert_eq!(folder.json("bisect z3 --good z3@5.4.2 --bad z3@5.5.0 --limit 1s")["tests"][0]["first_bad"], "z3@5.5.0");
+}
+
+#[test]
+fn a_night_fails_only_for_a_new_cause_and_bisect_names_its_commit() {
+    let folder = planted();
+    std::fs::create_dir(folder.path("nights")).expect("a folder");
+    let fuzz = "fuzz --reference z3@5.4.2 --limit 1s --confirm-limit 1s --seeds in --pop 2 --generations 0 --no-hunt --known nights --fail-on-defect";
+    for (night, (target, code, summary)) in [
+        ("z1", 1, "New defect 001: a missing rewrite of `str.from_int`"),
+        ("z1", 0, "still fails"),
+        ("z2", 1, "New defect 001: a missing rewrite of `str.to_int`"),
+        ("z0", 0, "**fixed**"),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        folder.ends(code, &format!("{fuzz} --target ./{target} --out nights/{night}"));
+        has(&folder.read(&format!("nights/{night}/summary.md")), &[summary, &format!("# {code} new defect")]);
+        assert_eq!(folder.read(&format!("nights/{night}/junit.xml")).contains("<failure"), code == 1);
+    }
+
+    folder.write("repo/build", "");
+    git(&folder, "init");
+    for (number, solver) in ["z0", "z0", "z1", "z1", "missing", "z1", "z2", "z2"].into_iter().enumerate() {
+        folder.write("repo/build", format!("cp '{}' z3 # {number}", folder.path(solver).display()));
+        git(&folder, "add .");
+        git(&folder, &format!("commit -m change-{number}"));
+    }
+    folder.write("repo/build", "not committed");
+    let bisect = "bisect nights --repo repo --good HEAD~7 --bad HEAD --build 'sh build' --target z3 --work work";
+    has(&folder.run(bisect), &["skipped: the build failed"]);
+    has(&folder.read("nights/0/defects/001/report.md"), &["change-2"]);
+    has(&folder.read("nights/2/defects/001/report.md"), &["change-6"]);
+    assert_eq!(folder.json(bisect)["builds"], 0);
+    assert_eq!(
+        (folder.read("repo/build"), git(&folder, "status --short")),
+        ("not committed".into(), " M build\n".into())
+    );
+}
+
+#[test]
+fn all_theories_get_their_turn_and_the_run_can_be_replayed() {
+    let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
+    folder.run("fuzz --generator all --target z3@5.4.2 --reference cvc5@1.4.2 --limit 200ms --generations 1 --no-hunt --no-learn --no-confirm --out run");
+    folder.run("fuzz --resume run --generations 2");
+    let rows = folder.read("run/evaluations.csv");
+    has(
+        &rows,
+        &["qf-nia", "qf-lra", "qf-fp", "qf-ax", "datatypes", "sequences", "uflia", "incremental", "strings", "qf-bv"],
+    );
+    folder.run("fuzz --replay run --out again");
+    assert_eq!(folder.read("again/evaluations.csv"), rows);
+}
