@@ -8,6 +8,7 @@ use super::Setup;
 use crate::evaluate::runtime::is_solved_as_recorded;
 use crate::generator::graded::{self, Family, Grade};
 use crate::generator::{Generator, STRINGS, Swarm, logic_of};
+use crate::operator::declarations::drop_unused;
 use crate::operator::type_aware::{TypeAware, Way};
 use crate::operator::{Context, mutation};
 use crate::random::{FuzzRng, between, pick};
@@ -127,8 +128,14 @@ impl Schedule {
         let Source { name, maker, grade, .. } = &self.sources[index];
         let script = match maker {
             // Smaller ones are still made: what they find is easier to reduce and to fix.
-            Maker::Family(family) => family
-                .script(Grade { size: (grade.size * f64::from(between(rng, 2, 10)) / 10.0).max(1.0), ..*grade }, rng),
+            Maker::Family(family) => {
+                let mut script = family.script(
+                    Grade { size: (grade.size * f64::from(between(rng, 2, 10)) / 10.0).max(1.0), ..*grade },
+                    rng,
+                );
+                drop_unused(&mut script);
+                script
+            }
             Maker::Swarm(swarm) => swarm.generate(rng),
             Maker::Seeds => {
                 setup.seeds.get(number as usize).map_or_else(|| mutant(setup, *grade, rng), |(_, seed)| seed.clone())

@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 use serde::Deserialize;
 
 use super::Generator;
-use crate::operator::declarations::drop_unused;
+
 use crate::random::{FuzzRng, below, between, chance, pick};
 use crate::smtlib::parser::{ParseOptions, parse};
 use crate::smtlib::script::Script;
@@ -101,9 +101,7 @@ impl Family {
         let declarations: String = writer.declared.into_values().collect();
         let (Family { logic, prelude, .. }, push) = (self, if self.incremental { "(push 1)" } else { "" });
         let text = format!("(set-logic {logic}){prelude}{declarations}{push}{}(check-sat)", writer.text);
-        let mut script = parse(&text, &self.name, &ParseOptions::default()).expect("the grammar is well-sorted");
-        drop_unused(&mut script);
-        script
+        parse(&text, &self.name, &ParseOptions::default()).expect("the grammar is well-sorted")
     }
 }
 

@@ -52,8 +52,15 @@ pub(super) fn known_at(path: &Path) -> anyhow::Result<KnownAt> {
         return Ok(KnownAt { patterns: patterns_in(path)?, ..KnownAt::default() });
     }
     let files = scripts_at(path)?;
-    let has_results = [CONFIG, JSON, PLAN, STORE].iter().any(|name| path.join(name).is_file());
-    ensure!(has_results || !files.is_empty(), "{} has no run, triage, pattern or script in it", path.display());
+    let is_result = |folder: &Path| [CONFIG, JSON, PLAN, STORE].iter().any(|name| folder.join(name).is_file());
+    let (has_results, below) = (is_result(path), super::instances::sorted(path)?);
+    // A nightly job's folder is empty at first, and its runs may have no defects.
+    let is_for_runs = below.is_empty() || below.iter().any(|it| is_result(it));
+    ensure!(
+        has_results || is_for_runs || !files.is_empty(),
+        "{} has no run, triage, pattern or script in it",
+        path.display()
+    );
     // The run or triage of HOME/defects/NNN/FILE.
     let home = |file: &Path| file.ancestors().nth(3).map(Path::to_owned);
     let learned: BTreeSet<_> = files.iter().filter(|file| file.ends_with(PATTERN)).map(|file| home(file)).collect();

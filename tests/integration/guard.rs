@@ -18,13 +18,13 @@ const PLANTS: [&str; 2] = ["mk_str_itos", "mk_str_stoi"];
 fn planted() -> Folder {
     let folder = Folder::new("", &["z3@5.4.2", "cvc5", "cvc4@1.8"]);
     folder.link("z0", "z3@5.4.2");
-    for (count, witness) in (1..).zip(WITNESSES) {
-        let plants =
-            PLANTS.map(|it| format!("{{ function = 'seq_rewriter::{it}', returns = 5, generator = 'strings' }}"));
-        folder.write("plants.toml", format!("title = 'Plants'\nplants = [{}]\nscale.tiny = {{ solver = 'z3@5.4.2', budget = '200ms', arms = ['all-strings'] }}", plants[..count].join(",")));
-        folder.run(&format!("experiment run plants.toml --scale tiny --out {count}"));
-        std::fs::rename(folder.path(&format!("{count}/all-strings/z3")), folder.path(&format!("z{count}")))
-            .expect("a copy");
+    let plants =
+        PLANTS.map(|it| format!("{{ function = 'seq_rewriter::{it}', returns = 5, generator = 'strings' }}")).join(",");
+    let arms = [PLANTS[0], "all-strings"];
+    folder.write("plants.toml", format!("title = 'Plants'\nplants = [{plants}]\nscale.tiny = {{ solver = 'z3@5.4.2', budget = '200ms', arms = {arms:?} }}"));
+    folder.run("experiment run plants.toml --scale tiny --out planted");
+    for ((count, witness), arm) in (1..).zip(WITNESSES).zip(arms) {
+        std::fs::rename(folder.path(&format!("planted/{arm}/z3")), folder.path(&format!("z{count}"))).expect("a copy");
         folder.write(&format!("in/{count}.smt2"), format!("{HEAD}{witness}(check-sat)"));
     }
     folder
