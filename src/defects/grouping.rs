@@ -90,7 +90,8 @@ impl Cause {
             None
         } else if !has_rewrites
             && key.has_few_operators()
-            && ((is_plain(key) && is_plain(signature)) || (key.gives_up && signature.gives_up))
+            && key.gives_up == signature.gives_up
+            && (key.gives_up || (is_plain(key) && is_plain(signature)))
         {
             Some(Link::Theory)
         } else if (key.known_limit || signature.known_limit) && !key.regression && !signature.regression {

@@ -97,6 +97,7 @@ impl Test {
         ];
         let line: Vec<&str> = arguments
             .skip_while(|it| !it.starts_with("--"))
+            .chain(self.options.iter().map(String::as_str))
             .chain(needed.into_iter().filter_map(|(is_needed, it)| is_needed.then_some(it)))
             .collect();
         if !line.is_empty() {

@@ -17,6 +17,9 @@ use crate::solver::answer::Answer;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
 
+/// Options whose work is done for every script that needs it.
+const IMPLIED: [&str; 4] = ["--incremental", "-i", "--arrays-exp", "--check-models"];
+
 #[derive(Clone, Debug)]
 pub(crate) struct Test {
     pub(crate) name: String,
@@ -24,6 +27,8 @@ pub(crate) struct Test {
     pub(crate) script: Script,
     /// The right answer to each query, where it is known.
     pub(crate) expected: Vec<Option<Answer>>,
+    /// The solver options for which the script states those answers.
+    pub(crate) options: Vec<String>,
     pub(crate) limit: Duration,
     /// Whether the model of a `sat` is part of the test.
     pub(crate) checks_model: bool,
@@ -51,6 +56,12 @@ pub(crate) struct Tested {
 impl Test {
     pub(crate) fn run(&self, solver: &dyn Prover, interrupt: &Interrupt) -> Result<Tested, OracleError> {
         let Test { script, limit, .. } = self;
+        let is_had =
+            |option: &str| IMPLIED.contains(&option) || solver.name().split_whitespace().any(|it| it == option);
+        if let Some(option) = self.options.iter().find(|it| !is_had(it)) {
+            let detail = format!("its COMMAND-LINE has {option}: add that to the solver's options");
+            return Ok(Tested { outcome: Outcome::Error, detail, seconds: 0.0 });
+        }
         let question = Question { script, seed: None, limit: *limit, check_model: false };
         let reply = solver.ask(&question, interrupt)?;
         let (answers, ended) =

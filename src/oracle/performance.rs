@@ -237,7 +237,9 @@ impl Confirmation<'_> {
         let is_late =
             row.timed.answer == claim.timed.answer && row.timed.cpu_seconds >= self.settings.search_limit.as_secs_f64();
         failing(&row.timed, self.settings.confirm_limit).is_some()
-            || (is_late && self.target.family() == self.reference.family())
+            || (is_late
+                && self.target.family() == self.reference.family()
+                && self.target.executable() != self.reference.executable())
     }
 
     /// The reference's runs, up to the first that is not quick; the first of them if all are and agree.

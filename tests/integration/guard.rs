@@ -53,6 +53,10 @@ fn regress_judges_every_answer_and_has_the_exit_codes_of_git_bisect() {
     has(&folder.read("j.xml"), &["<failure"]);
     folder.write("b.smt2", "; EXPECT: unsat\n; EXPECT: unsat\n(check-sat)(assert false)(check-sat)");
     has(&folder.ends(1, "regress b.smt2 --target z3@5.4.2"), &["sat to query 1", "expected unsat"]);
+    folder.write("own/instance.smt2", "(check-sat)");
+    folder.write("own/other.smt2", "; COMMAND-LINE: smt.relevancy=0\n; EXPECT: sat\n(check-sat)");
+    has(&folder.ends(1, "regress own --target z3@5.4.2"), &["ERROR", "COMMAND-LINE has smt.relevancy=0"]);
+    has(&folder.run("regress own --target 'z3@5.4.2 smt.relevancy=0'"), &["passes 2 of 2"]);
     for (code, line) in [
         (3, "a.smt2 --target ./none"),
         (125, "a.smt2 --target ./none --bisect"),

@@ -81,7 +81,7 @@ impl Earlier {
         self.add(&path.join(names::HUNT))
     }
 
-    /// Tries the known defects on the target. A fixed one is not passed on to later runs, so that it fails them if it comes back.
+    /// Tries the known defects on the target. This run does not pass a fixed one on to later runs.
     pub(super) fn recheck(
         &mut self,
         store: &mut Store,

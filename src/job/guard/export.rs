@@ -42,6 +42,10 @@ impl Export {
         new_folder(&self.out)?;
         let mut names = BTreeSet::new();
         for test in &tests {
+            if self.format == Format::Z3 && !test.options.is_empty() {
+                say!("warning: {} is left out, because its answers may depend on its COMMAND-LINE", test.name);
+                continue;
+            }
             let Some(answers) = test.verified_answers(Judge { provers: &provers, limit: test.limit, interrupt })?
             else {
                 say!(

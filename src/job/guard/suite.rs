@@ -88,8 +88,16 @@ impl Suite {
         let folder =
             file.parent().filter(|_| file.ends_with(names::REDUCED) && file.with_file_name(INSTANCE).is_file());
         let name = folder.filter(|it| !it.as_os_str().is_empty()).unwrap_or(file).display().to_string();
-        let mut test =
-            Test { name, file: file.to_owned(), script, expected, limit: LIMIT, checks_model: true, found_in: None };
+        let mut test = Test {
+            name,
+            file: file.to_owned(),
+            script,
+            expected,
+            options: stated_options(&text),
+            limit: LIMIT,
+            checks_model: true,
+            found_in: None,
+        };
         if let Some(confirmed) = folder.and_then(|it| part::<Confirmed>(it, REPORT_JSON, "confirmed")) {
             // What is only slower may be answered just after the limit.
             test.limit = confirmed.settings.search_limit / if confirmed.answered_after().is_some() { 2 } else { 1 };
@@ -128,7 +136,9 @@ fn gather(path: &Path, files: &mut Vec<PathBuf>) -> anyhow::Result<bool> {
         return Ok(false);
     }
     version::check(path)?;
-    if path.join(INSTANCE).is_file() {
+    if path.join(INSTANCE).is_file()
+        && [REPORT_JSON, "defect.json", "finding.json"].iter().any(|it| path.join(it).is_file())
+    {
         let is_unconfirmed = part::<()>(path, REPORT_JSON, "confirmed").is_some()
             && part(path, REPORT_JSON, "confirmed_by_run") != Some(true);
         if !is_unconfirmed && finding_in(path).is_none_or(|it| it.kind != Kind::Disagreement) {
@@ -192,4 +202,10 @@ fn expected(file: &Path, text: &str, script: &Script) -> anyhow::Result<Vec<Opti
         .take(queries)
         .map(|before| before.iter().rev().find_map(status))
         .collect())
+}
+
+/// The options of the first `; COMMAND-LINE:`.
+fn stated_options(text: &str) -> Vec<String> {
+    let line = text.lines().find_map(|line| line.strip_prefix(';')?.trim_start().strip_prefix("COMMAND-LINE:"));
+    line.into_iter().flat_map(str::split_whitespace).map(str::to_owned).collect()
 }

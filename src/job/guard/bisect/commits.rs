@@ -106,6 +106,10 @@ impl Commits {
             builds: 0,
             _lock: lock,
         };
+        // A solver may have been killed or starved.
+        for state in &mut commits.states {
+            state.outcomes.retain(|_, outcome| *outcome != Outcome::Error);
+        }
         // What failed while nothing worked is tried again.
         if !commits.has_worked() {
             for (state, revision) in
@@ -267,7 +271,12 @@ fn range(repo: &Path, ends: [&str; 2], interrupt: &Interrupt) -> anyhow::Result<
         )
     };
     let lines = log(&format!("{good}^!"))? + "\n" + &log(&format!("{good}..{bad}"))?;
-    let commits = lines.lines().map(|line| line.split_once(' ').unwrap_or((line, "")));
+    // A commit without the good one in its history may lack a fix of it.
+    let later = git(repo, &["rev-list", "--ancestry-path", &format!("{good}..{bad}")], interrupt)?;
+    let descends = |line: &&str| {
+        line.split(' ').next().is_some_and(|name| later.lines().chain([good.as_str()]).any(|it| it.starts_with(name)))
+    };
+    let commits = lines.lines().filter(descends).map(|line| line.split_once(' ').unwrap_or((line, "")));
     Ok(commits.map(|(name, subject)| Revision { name: name.to_owned(), subject: Some(subject.to_owned()) }).collect())
 }
 
