@@ -60,7 +60,9 @@ fuzz_target!(|text: &str| {
     }
     let (script, errors) = parse_all(text, "fuzz", &options, 20);
     // Only `check` refuses a `bvxnor` of more than two arguments; the other readers nest it.
-    let refuses_bvxnor = errors.first().is_some_and(|error| error.to_string().contains("bvxnor"));
+    let refuses_bvxnor = errors
+        .first()
+        .is_some_and(|error| error.found.starts_with("bvxnor applied to") && error.found.matches("BitVec").count() > 2);
     match parse(text, "fuzz", &options) {
         Ok(whole) => {
             assert!(refuses_bvxnor || (errors.is_empty() && script == whole), "two ways to read it differ");

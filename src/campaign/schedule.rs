@@ -66,14 +66,8 @@ impl Schedule {
         }
         all.extend(logic_of(generator).map(|logic| ("layered", "layered", swarm(logic))));
         all.extend((!setup.seeds.is_empty()).then_some((graded::SEEDS, graded::SEEDS, Maker::Seeds)));
-        let source = |(name, theory, maker)| Source {
-            name,
-            theory,
-            maker,
-            grade: Grade { size: 2.0, density: 1.0 },
-            scripts: 0,
-            seconds: 0.0,
-        };
+        let source =
+            |(name, theory, maker)| Source { name, theory, maker, grade: Grade::EASY, scripts: 0, seconds: 0.0 };
         Schedule {
             sources: all.into_iter().map(source).collect(),
             causes: BTreeMap::new(),

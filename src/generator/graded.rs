@@ -73,6 +73,10 @@ pub(crate) struct Grade {
     pub(crate) density: f64,
 }
 
+impl Grade {
+    pub(crate) const EASY: Grade = Grade { size: 2.0, density: 1.0 };
+}
+
 impl Family {
     pub(crate) fn script(&self, Grade { size, density }: Grade, rng: &mut FuzzRng) -> Script {
         let (size, assertions) = (size as u32, ((size * density) as u32).max(1));
@@ -111,8 +115,7 @@ pub(crate) struct Easy(pub(crate) Vec<&'static Family>);
 
 impl Generator for Easy {
     fn generate_into(&self, script: &mut Script, rng: &mut FuzzRng) {
-        *script =
-            pick(rng, &self.0).map(|family| family.script(Grade { size: 2.0, density: 1.0 }, rng)).unwrap_or_default();
+        *script = pick(rng, &self.0).map(|family| family.script(Grade::EASY, rng)).unwrap_or_default();
     }
 }
 

@@ -5,9 +5,7 @@ use std::fmt::Write;
 
 use super::test::Test;
 use crate::oracle::OracleError;
-use crate::oracle::each_query::Judge;
-use crate::oracle::model::without_own_options;
-use crate::oracle::queries::alone;
+use crate::oracle::each_query::{Judge, plain_query};
 use crate::oracle::testimony::Testimony;
 use crate::oracle::worth::ModelVerdict;
 use crate::smtlib::dialect::Dialect;
@@ -31,8 +29,7 @@ impl Test {
     /// families, and an `unsat` the latter.
     pub(crate) fn verified_answers(&self, judge: Judge<'_>) -> Result<Option<Vec<Answer>>, OracleError> {
         let verified = |query| {
-            let single = alone(&self.script, query);
-            let (single, mut said) = (without_own_options(&single).unwrap_or(single), BTreeSet::new());
+            let (single, mut said) = (plain_query(&self.script, query), BTreeSet::new());
             for prover in judge.provers {
                 let testimony = Testimony::of(*prover, &single, judge.limit, judge.interrupt)?;
                 if testimony.verdict == ModelVerdict::Satisfies {

@@ -45,7 +45,7 @@ pub(crate) enum Outcome {
     Error,
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug)]
 pub(crate) struct Tested {
     pub(crate) outcome: Outcome,
     pub(crate) detail: String,

@@ -56,16 +56,7 @@ impl Case {
     /// A script that an assignment satisfies; that is made sure of.
     pub fn satisfied(seed: String, number: u32, script: Script, assignment: Interpretation) -> Case {
         let satisfied = worth(&script, &assignment, Limits::SMALL) == ModelVerdict::Satisfies;
-        Case {
-            seed,
-            number,
-            script,
-            assignment: Some(assignment),
-            status: None,
-            seconds: 0.0,
-            satisfied,
-            tests_options: false,
-        }
+        Case { assignment: Some(assignment), satisfied, ..Case::open(seed, number, script) }
     }
 
     /// The same case with a script of the same assertions.

@@ -49,8 +49,7 @@ impl Judge<'_> {
         let is_proved = truth == Truth::Satisfied || said.iter().any(|it| it.verdict == ModelVerdict::Satisfies);
         let (mut all, mut seconds) = (Vec::<Accusation>::new(), 0.0);
         for query in if is_proved { Vec::new() } else { doubtful(script, said) } {
-            let single = alone(script, query);
-            let single = without_own_options(&single).unwrap_or(single);
+            let single = plain_query(script, query);
             let again = self.testimonies(&single)?;
             seconds += again.iter().map(Testimony::seconds).sum::<f64>();
             let saying = |answer| said.iter().filter(move |it| says(it, query, answer));
@@ -76,6 +75,12 @@ impl Judge<'_> {
         all.extend(open.map(|finding| Accusation { finding, query: None, alone: None }));
         Ok((all, seconds))
     }
+}
+
+/// One query by itself, without the script's options and tactics.
+pub(crate) fn plain_query(script: &Script, query: usize) -> Script {
+    let single = alone(script, query);
+    without_own_options(&single).unwrap_or(single)
 }
 
 fn wrong_unsat(solver: &str, place: &str, proof: &Testimony) -> Finding {

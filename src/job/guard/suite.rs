@@ -6,9 +6,12 @@ use std::time::Duration;
 use anyhow::ensure;
 
 use crate::config::parse_duration;
-use crate::defects::views::{JSON, REPORT_JSON, WITNESSES};
+use crate::defects::views::{CLUSTERS, JSON, REPORT_JSON, WITNESSES};
 use crate::guard::test::Test;
-use crate::hunt::outcome::{Defect as Finding, names::HUNT};
+use crate::hunt::outcome::{
+    Defect as Finding,
+    names::{FINDINGS, HUNT},
+};
 use crate::job::fuzz::aftermath::label;
 use crate::job::input::{parsed, read, with_query};
 use crate::job::instances::{is_script, scripts_at, sorted};
@@ -93,7 +96,11 @@ impl Suite {
             file: file.to_owned(),
             script,
             expected,
-            options: stated_options(&text),
+            options: directives(&text, "COMMAND-LINE:")
+                .take(1)
+                .flat_map(str::split_whitespace)
+                .map(str::to_owned)
+                .collect(),
             limit: LIMIT,
             checks_model: true,
             found_in: None,
@@ -151,7 +158,7 @@ fn gather(path: &Path, files: &mut Vec<PathBuf>) -> anyhow::Result<bool> {
     let only_defects = is_result;
     for below in sorted(path)?.iter().filter(|it| {
         if only_defects {
-            ["defects", "clusters", "findings"].iter().any(|name| it.ends_with(name))
+            [names::DEFECTS, CLUSTERS, FINDINGS].iter().any(|name| it.ends_with(name))
         } else {
             it.is_dir() || is_script(it)
         }
@@ -174,10 +181,7 @@ fn gather(path: &Path, files: &mut Vec<PathBuf>) -> anyhow::Result<bool> {
 /// What a script says of its answers: by `; EXPECT:` lines, a file `NAME.expected.out`, or `:status`.
 fn expected(file: &Path, text: &str, script: &Script) -> anyhow::Result<Vec<Option<Answer>>> {
     let beside = Some(file.with_extension("expected.out")).filter(|it| it.is_file()).map(|it| read(&it)).transpose()?;
-    let commented = text
-        .lines()
-        .filter_map(|line| line.strip_prefix(';')?.trim_start().strip_prefix("EXPECT:"))
-        .filter(|_| beside.is_none());
+    let commented = directives(text, "EXPECT:").filter(|_| beside.is_none());
     let listed: Vec<_> =
         commented.chain(beside.iter().flat_map(|it| it.lines())).filter_map(Answer::said).map(Some).collect();
     let queries = script.queries().count();
@@ -204,8 +208,7 @@ fn expected(file: &Path, text: &str, script: &Script) -> anyhow::Result<Vec<Opti
         .collect())
 }
 
-/// The options of the first `; COMMAND-LINE:`.
-fn stated_options(text: &str) -> Vec<String> {
-    let line = text.lines().find_map(|line| line.strip_prefix(';')?.trim_start().strip_prefix("COMMAND-LINE:"));
-    line.into_iter().flat_map(str::split_whitespace).map(str::to_owned).collect()
+/// What follows `name` in the comments that begin with it.
+fn directives<'a>(text: &'a str, name: &'a str) -> impl Iterator<Item = &'a str> {
+    text.lines().filter_map(move |line| line.strip_prefix(';')?.trim_start().strip_prefix(name))
 }

@@ -1,6 +1,6 @@
 //! The commits of a git range, built in a clone of our own. Each commit has a folder with its log, executable and outcomes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File};
 use std::path::{Component, Path, PathBuf};
 use std::time::Duration;
@@ -273,10 +273,11 @@ fn range(repo: &Path, ends: [&str; 2], interrupt: &Interrupt) -> anyhow::Result<
     let lines = log(&format!("{good}^!"))? + "\n" + &log(&format!("{good}..{bad}"))?;
     // A commit without the good one in its history may lack a fix of it.
     let later = git(repo, &["rev-list", "--ancestry-path", &format!("{good}..{bad}")], interrupt)?;
-    let descends = |line: &&str| {
-        line.split(' ').next().is_some_and(|name| later.lines().chain([good.as_str()]).any(|it| it.starts_with(name)))
-    };
-    let commits = lines.lines().filter(descends).map(|line| line.split_once(' ').unwrap_or((line, "")));
+    let later: BTreeSet<&str> = later.lines().chain([good.as_str()]).collect();
+    // An abbreviated name sorts just before the whole one.
+    let descends = |name| later.range::<&str, _>(name..).next().is_some_and(|it| it.starts_with(name));
+    let commits =
+        lines.lines().map(|line| line.split_once(' ').unwrap_or((line, ""))).filter(|&(name, _)| descends(name));
     Ok(commits.map(|(name, subject)| Revision { name: name.to_owned(), subject: Some(subject.to_owned()) }).collect())
 }
 
