@@ -4,6 +4,7 @@
 #   scripts/bench.sh                              our own parts (divan); coverage beside gcov and fastcov; traces
 #                                                 beside cat and GNU diff; evaluations beside the naive pipeline
 #   scripts/bench.sh search [PART…] [OPTION…]     the search beside release 6aea6c8 and the floor: docs/speed.md
+#   scripts/bench.sh ddsmt DDSMT QUERY…           reduce beside ddSMT (pip install ddsmt==2.0.6): docs/reduce.md
 #   STRINGFUZZ=path/to/a/checkout scripts/bench.sh     also StringFuzz's generator and fuzzer, in scripts per CPU second
 #   YINYANG=path/to/a/venv scripts/bench.sh            also the published TypeFuzz and OpFuzz (pip install yinyang==0.3.0),
 #                                                      in mutants per CPU second, asking two trivial solvers
@@ -15,6 +16,7 @@ cd "$(dirname "$0")/.."
 
 cargo build --locked --release
 program=${CARGO_TARGET_DIR:-target}/release/mulstringfuzz
+[ "${1:-}" != ddsmt ] || exec python3 -B benches/ddsmt.py "$program" "${@:2}"
 if [ "${1:-}" = search ]; then
     shift
     release=${CARGO_TARGET_DIR:-target}/release-6aea6c8

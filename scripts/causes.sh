@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Reproduces results/today or results/z3str3-hour: runs their campaigns with one job, and copies every cause that they list.
+# Reproduces a folder of results/: runs its campaigns with one job, and copies every cause that they list.
 # After an interrupt it continues where it was. PROGRAM names a mulstringfuzz that is built already.
 #
-#   scripts/causes.sh today|z3str3-hour
+#   scripts/causes.sh today|regressions|z3str3-hour
 set -euo pipefail
 cd "$(dirname "$0")/.."
-[[ ${1:-} =~ ^(today|z3str3-hour)$ ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2; }
+[[ ${1:-} =~ ^(today|regressions|z3str3-hour)$ ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2; }
 result=$1
 if [ -z "${PROGRAM:-}" ]; then
     scripts/requirements.sh
@@ -44,6 +44,9 @@ if [ "$result" = today ]; then
     campaign cvc5 cvc5@1.4.2 z3@5.5.0 8m strings cvc5@1.0.3 cvc5@1.1.2
     campaign z3-bit-vectors z3@5.5.0 bitwuzla@0.10.0 2m qf-bv
     campaign cvc5-bit-vectors cvc5@1.4.2 bitwuzla@0.10.0 2m qf-bv
+elif [ "$result" = regressions ]; then
+    campaign z3 z3@5.5.0 z3@4.15.4 1h all z3@4.16.0 z3@5.4.2
+    campaign cvc5 cvc5@1.4.2 cvc5@1.3.2 1h all
 else
     campaign causes z3str3 cvc4 1h strings z3str3@4.13.4 z3@5.4.2
 fi

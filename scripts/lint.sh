@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Lints shell, Python and C, with warnings as errors. The files in scripts/unlinted.txt are older than these checks and exempt.
+# Lints shell, Python, C and the nightly workflow, with warnings as errors. The files in scripts/unlinted.txt are older than these checks and exempt.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 scripts/requirements.sh --lints
@@ -37,4 +37,9 @@ done
 for file in "${cpp[@]}"; do
     g++ -O2 -Wall -Wextra -Werror -c "$file" -o "$scratch/object"
 done
+if actionlint=$(scripts/tool.sh actionlint); then
+    "$actionlint" docs/nightly.yml
+else
+    echo "lint.sh: docs/nightly.yml is not checked: install actionlint or micromamba"
+fi
 echo "lint.sh: ${#shell[@]} shell, ${#python[@]} Python and $((${#c[@]} + ${#cpp[@]})) C or C++ files are clean"

@@ -2,7 +2,7 @@
 # Prints the path of a development tool, after installing it into the user's cache folder if it is not there. Needs no root.
 #
 #   scripts/tool.sh cargo-nextest | cargo-deny | cargo-semver-checks | ruff | mypy
-#   scripts/tool.sh g++-13 | g++-14 | g++-15      exit code 3 where neither the machine nor micromamba has it
+#   scripts/tool.sh g++-13 | g++-14 | g++-15 | actionlint      exit code 3 where neither the machine nor micromamba has it
 set -euo pipefail
 tools=${MULSTRINGFUZZ_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/mulstringfuzz}/tools
 
@@ -28,6 +28,7 @@ cargo-nextest) version=0.9.132 ;;
 cargo-deny) version=0.19.0 ;;
 cargo-semver-checks) version=0.51.0 ;;
 ruff) version=0.17.8 ;;
+actionlint) version=1.7.12 ;;
 mypy) version=2.5.0 ;;
 g++-1[345]) version=${name#g++-} program=$(uname -m)-conda-linux-gnu-g++ ;;
 *) sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2 ;;
@@ -48,6 +49,7 @@ if [ ! -e "$home/installed" ]; then
     cargo-nextest | cargo-deny) conda "$name=$version" || crate "$name@$version" ;;
     cargo-semver-checks) crate "$name@$version" ;;
     ruff | mypy) wheel "$name==$version" ;;
+    actionlint) conda "$name=$version" || exit 3 ;;
     *) conda "gxx_linux-64=$version" || exit 3 ;;
     esac >&2
     touch "$home/installed"

@@ -291,7 +291,7 @@ pub(crate) fn run_with(
     fuzzed.print(args.json, output).context("cannot write the summary")?;
     Ok(match () {
         () if fuzzed.is_interrupted => Status::Interrupted,
-        () if args.fail_on_defect && fuzzed.summary.defects + fuzzed.own_wrong_answers > 0 => Status::DefectsFound,
+        () if args.fail_on_defect && fuzzed.summary.defects + fuzzed.other_failures > 0 => Status::DefectsFound,
         () => Status::Done,
     })
 }

@@ -93,18 +93,22 @@ impl Cause {
             && key.gives_up == signature.gives_up
             && (key.gives_up || (is_plain(key) && is_plain(signature)))
         {
-            Some(Link::Theory)
+            stacks().is_none_or(|alike| alike >= UNLIKE).then_some(Link::Theory)
         } else if (key.known_limit || signature.known_limit) && !key.regression && !signature.regression {
             (key.known_limit == signature.known_limit).then_some(Link::KnownLimit)
         } else if !signature.missing_rewrites.is_empty() {
             (!signature.missing_rewrites.is_disjoint(&key.missing_rewrites)).then_some(Link::Rewrite)
         } else if !key.missing_rewrites.is_empty() && !entry.found.is_known {
             // A solver also rewrites the terms that it makes during its search. Of several missing rewrites, any may do that.
-            // A guess must not hide a new defect behind a known one.
+            // A new cause also shows without a known one's operator, so only that operator itself counts as known.
             let meets = |it: &String| {
-                if self.known.is_some() { signature.operators.contains(it) } else { signature.leads_to(it) }
+                if self.known.is_some() {
+                    signature.operators.contains(it)
+                } else {
+                    may_guess() && signature.leads_to(it)
+                }
             };
-            (may_guess() && key.operators.iter().any(meets)).then(|| Link::Operators(stacks()))
+            key.operators.iter().any(meets).then(|| Link::Operators(stacks()))
         } else if key.operators.is_disjoint(&signature.operators) {
             // Where two versions differ in few places, the same loop is more likely one change than two.
             let is_like = |it: &Signature| !it.operators.is_empty() && it.operators.is_subset(&signature.operators);

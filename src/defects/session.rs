@@ -125,6 +125,10 @@ impl Session {
         (self.limits.search_limit / SHORT_SHARE).max(SHORTEST_SHORT).min(self.limits.search_limit)
     }
 
+    pub(crate) fn confirm_limit(&self) -> Duration {
+        self.limits.confirm_limit
+    }
+
     fn first_limits(&self) -> ConfirmSettings {
         ConfirmSettings { runs: 1, seeds: FIRST_SEEDS, ..self.limits }
     }

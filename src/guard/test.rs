@@ -20,7 +20,7 @@ use crate::solver::profile::SolverSpec;
 /// Options whose work is done for every script that needs it.
 const IMPLIED: [&str; 4] = ["--incremental", "-i", "--arrays-exp", "--check-models"];
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Test {
     pub(crate) name: String,
     pub(crate) file: PathBuf,

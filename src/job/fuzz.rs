@@ -45,8 +45,8 @@ pub(crate) struct Fuzzed {
     pub(crate) replayed: Option<PathBuf>,
     /// Whether the user interrupted it.
     pub(crate) is_interrupted: bool,
-    /// How many wrong answers, wrong models and crashes of the run's two solvers its hunt found.
-    pub(crate) own_wrong_answers: u64,
+    /// New wrong answers, wrong models and crashes of the run's two solvers, and fixed defects that fail again.
+    pub(crate) other_failures: u64,
 }
 
 /// Runs the campaign, then what comes after it; a replay is the campaign alone.
@@ -74,9 +74,8 @@ pub(crate) fn run<'a>(
     console.close();
     let (report, root, replayed) = ended?;
     let (reason, is_replay) = (report.reason, replayed.is_some());
-    let (summary, own_wrong_answers) =
-        if is_replay { (report.summary, 0) } else { after.of(root, &report, interrupt)? };
+    let (summary, other_failures) = if is_replay { (report.summary, 0) } else { after.of(root, &report, interrupt)? };
     let is_interrupted = reason == StopReason::Interrupted || interrupt.is_set();
     let (root, replayed) = (root.to_owned(), replayed.map(Path::to_owned));
-    Ok(Fuzzed { summary, root, replayed, is_interrupted, own_wrong_answers })
+    Ok(Fuzzed { summary, root, replayed, is_interrupted, other_failures })
 }

@@ -18,6 +18,10 @@ pub struct Modulo<'a> {
 }
 
 impl Property for Modulo<'_> {
+    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
+        self.property.unsat_core(script, interrupt)
+    }
+
     fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
         if self.known.iter().any(|pattern| pattern.occurs(script)) {
             return Ok(Judgement::Fails);

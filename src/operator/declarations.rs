@@ -32,6 +32,9 @@ pub fn symbols_under(script: &Script, roots: impl Iterator<Item = TermId>) -> Fx
                 // `(_ as-array f)` uses f.
                 symbols.extend(words_of(text).map(|(_, word)| word));
             }
+            Head::Annotation(text) if text.as_str().contains("pattern") => {
+                symbols.extend(words_of(text).map(|(_, word)| word));
+            }
             _ => {}
         }
     }
@@ -115,7 +118,10 @@ pub fn drop_unused(script: &mut Script) {
     }
     let used = if defines { symbols_with_definitions(script, roots) } else { symbols_under(script, roots.into_iter()) };
     // A command that is kept as text may name anything.
-    let is_used = |name: Symbol| used.contains(&name) || verbatim.iter().any(|text| has_word(*text, name));
+    let named: FxHashSet<&str> = verbatim.iter().flat_map(|text| text.as_str().split(separates)).collect();
+    // A name that is no single word needs bars; it is looked for as it is.
+    let is_quoted = |name: &str| name.contains(separates) && verbatim.iter().any(|text| text.as_str().contains(name));
+    let is_used = |name: Symbol| used.contains(&name) || named.contains(name.as_str()) || is_quoted(name.as_str());
     let script_terms = &script.terms;
     script.commands.retain(|command| match command {
         Command::Declare(declaration) => is_used(declaration.name),
@@ -166,14 +172,8 @@ fn names_one_of(terms: &Terms, body: TermId, symbols: &FxHashSet<Symbol>) -> boo
     annotations.filter_map(|text| name_in(text.as_str())).any(|name| symbols.contains(&name))
 }
 
-/// Whether a command that is kept as text has `name` as a word.
-fn has_word(command: Symbol, name: Symbol) -> bool {
-    let separates = |character: char| character.is_whitespace() || "()|\"".contains(character);
-    // A name that is no single word needs bars; it is looked for as it is.
-    if name.as_str().is_empty() || name.as_str().contains(separates) {
-        return command.as_str().contains(name.as_str());
-    }
-    command.as_str().split(separates).any(|word| word == name.as_str())
+fn separates(character: char) -> bool {
+    character.is_whitespace() || "()|\"".contains(character)
 }
 
 /// Whether a command is `(set-info :status …)`.

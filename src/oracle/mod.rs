@@ -17,6 +17,7 @@ pub(crate) mod references;
 pub(crate) mod scripted;
 pub mod suspicion;
 pub mod testimony;
+pub(crate) mod unsat_core;
 pub mod verification;
 pub mod worth;
 

@@ -1,11 +1,16 @@
 //! The last step: short names, and no logic if it is not needed; checked once, together, with the result.
 
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::search::{Search, Stop};
+use super::signatures::{constructor_names, declared_datatypes, has_signatures};
+use super::tokens::Tokens;
 use crate::smtlib::script::{Command, Script};
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{Head, Parts, TermId, Terms};
+
+/// Short words that mean something to a solver.
+const RESERVED: [&str; 6] = ["as", "bv", "fp", "is", "or", "pi"];
 
 impl Search<'_> {
     /// Polishes the best script, and makes sure that the result has the property wholly. If the polished form has not,
@@ -22,9 +27,9 @@ impl Search<'_> {
                 candidate.commands.retain(|command| !matches!(command, Command::SetLogic(_)));
             }
             if !names {
-                candidate = renamed(&candidate);
+                candidate = all_renamed(&candidate).unwrap_or_else(|| renamed(&candidate));
             }
-            if candidate.commands == plain.commands {
+            if candidate == plain {
                 break;
             }
             if !tried.contains(&candidate) {
@@ -126,4 +131,32 @@ fn short_names() -> impl Iterator<Item = Symbol> {
         }
         Symbol::new(&name)
     })
+}
+
+/// Short names for sorts, constructors and bound variables too, also in the text of patterns and datatypes.
+fn all_renamed(script: &Script) -> Option<Script> {
+    let tokens = Tokens::of(Some(script).filter(|it| has_signatures(it))?)?;
+    let mut places: Vec<usize> =
+        tokens.lists(&["declare-fun", "declare-sort", "define-fun"]).map(|(at, _)| at + 2).collect();
+    places.extend(
+        tokens.lists(&["let", "forall", "exists"]).flat_map(|(at, _)| tokens.items(at + 2)).map(|binding| binding + 1),
+    );
+    for datatype in declared_datatypes(&tokens) {
+        places.push(datatype.name);
+        places.extend(datatype.constructors.into_iter().flat_map(|it| constructor_names(&tokens, it)));
+    }
+    places.sort_unstable();
+    let old: FxHashSet<&str> = places.iter().map(|&at| tokens.word(at)).collect();
+    let kept: FxHashSet<&str> =
+        tokens.all().map(|at| tokens.word(at)).filter(|it| !old.contains(it)).chain(RESERVED).collect();
+    let (mut unused, mut names) =
+        (short_names().map(Symbol::as_str).filter(|it| !kept.contains(it)), FxHashMap::default());
+    for at in places {
+        names.entry(tokens.word(at)).or_insert_with(|| unused.next().unwrap_or_default());
+    }
+    let new = |word: &str| match names.get(word) {
+        Some(&name) => Some(name.to_owned()),
+        None => Some(format!("is-{}", names.get(word.strip_prefix("is-")?)?)),
+    };
+    tokens.patched([&tokens.all().filter_map(|at| Some((at..at + 1, new(tokens.word(at))?))).collect()])
 }

@@ -218,11 +218,23 @@ impl Search<'_> {
     /// # Errors
     /// [`Stop`]
     pub fn make_on_top(&mut self, draft: &Draft, made: &mut Vec<Edit>, edits: &[Edit]) -> Result<(), Stop> {
+        self.make_by(&|edits| Some(draft.with(edits)), made, edits)
+    }
+
+    /// The same for any kind of edit. `with` makes the script, or nothing if the edits do not go together.
+    pub(super) fn make_by<E: Copy>(
+        &mut self,
+        with: &dyn Fn(&[E]) -> Option<Script>,
+        made: &mut Vec<E>,
+        edits: &[E],
+    ) -> Result<(), Stop> {
         if edits.is_empty() {
             return Ok(());
         }
-        let with = |made: &[Edit], edits: &[Edit]| draft.with(&[made, edits].concat());
-        if self.attempt(with(made, edits))? {
+        let on_top = |made: &[E], edits: &[E]| with(&[made, edits].concat());
+        if let Some(candidate) = on_top(made, edits)
+            && self.attempt(candidate)?
+        {
             made.extend_from_slice(edits);
             return Ok(());
         }
@@ -230,9 +242,10 @@ impl Search<'_> {
             return Ok(());
         }
         let (left, right) = edits.split_at(edits.len() / 2);
-        let (one, other) = (with(made, left), with(made, right));
-        self.prefetch(vec![&one, &other])?;
-        self.make_on_top(draft, made, left)?;
-        self.make_on_top(draft, made, right)
+        if self.is_parallel() {
+            self.prefetch([on_top(made, left), on_top(made, right)].iter().flatten().collect())?;
+        }
+        self.make_by(with, made, left)?;
+        self.make_by(with, made, right)
     }
 }

@@ -12,9 +12,12 @@ pub mod letters;
 pub mod literals;
 pub mod property;
 pub mod search;
+mod signatures;
 pub mod size;
+mod slicing;
 pub mod strategy;
 pub mod terms;
+mod tokens;
 
 use serde::Serialize;
 
@@ -99,7 +102,10 @@ pub fn reduce(
     // The normal form has the property nearly always, and then the input need not be asked about.
     let first = if is_trusting { Rigour::Look } else { Rigour::Whole };
     let mut searched = None;
-    if let Some(open) = opened(script, &OPENINGS)
+    // The axioms of a large query need their patterns, so it is sliced before it is opened.
+    let is_large = plan.strategy == Strategy::Levels && slicing::has_many_assertions(script);
+    if !is_large
+        && let Some(open) = opened(script, &OPENINGS)
         && holds(&open, first, property, interrupt)?
     {
         let mut search = Search::new(open, property, plan, on_best, interrupt);
@@ -116,7 +122,9 @@ pub fn reduce(
         }
         let mut search = Search::new(script.clone(), property, plan, on_best, interrupt);
         on_best(search.best(), &search.size(), &search.tally());
-        let result = search.open().and_then(|()| search.reduce(plan.strategy, plan.freedom, plan.seed));
+        let sliced = if is_large { search.slice() } else { Ok(()) };
+        let result =
+            sliced.and_then(|()| search.open()).and_then(|()| search.reduce(plan.strategy, plan.freedom, plan.seed));
         searched = ended(&mut search, result)?.map(|ended| (search, ended));
     }
     let Some((mut search, ended)) = searched else { return Ok(None) };

@@ -58,6 +58,14 @@ pub trait Property: Sync {
     /// [`OracleError`] if a solver could not be run, or the user interrupted; never what a solver does.
     fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError>;
 
+    /// The positions of the assertions that a solver needs for an `unsat` that must stay. A reduction drops the others first.
+    ///
+    /// # Errors
+    /// As [`Property::judge`].
+    fn unsat_core(&self, _script: &Script, _interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
+        Ok(Vec::new())
+    }
+
     /// Whether a look may be wrong where the whole is right.
     fn is_provisional(&self) -> bool {
         false

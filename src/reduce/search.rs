@@ -113,6 +113,14 @@ impl<'a> Search<'a> {
         self.trusting
     }
 
+    pub(super) fn is_parallel(&self) -> bool {
+        self.pool.current_num_threads() > 1
+    }
+
+    pub(super) fn unsat_core(&self) -> Result<Vec<usize>, Stop> {
+        Ok(self.property.unsat_core(&self.best, self.interrupt)?)
+    }
+
     pub(super) fn is_milestone_due(&self) -> bool {
         self.property.is_milestone_due()
     }
@@ -188,7 +196,7 @@ impl<'a> Search<'a> {
     /// # Errors
     /// [`Stop`]
     pub fn prefetch(&mut self, candidates: Vec<&Script>) -> Result<(), Stop> {
-        if self.pool.current_num_threads() < 2 || candidates.len() < 2 {
+        if !self.is_parallel() || candidates.len() < 2 {
             return Ok(());
         }
         let unknown: Vec<(u128, &Script)> = candidates

@@ -6,6 +6,7 @@ mod storm;
 use serde::{Deserialize, Serialize};
 
 use super::search::{Search, Stop};
+use super::signatures::has_signatures;
 use crate::operator::normal::{OPENINGS, opened};
 
 /// A published strategy, or the best combination.
@@ -83,12 +84,19 @@ impl Search<'_> {
         // What a milestone refuted is known not to hold, and other ways are found in the next round.
         loop {
             let before = self.size();
+            let has_signatures = has_signatures(self.best());
+            if has_signatures {
+                self.simplify_signatures()?;
+            }
             self.simplify_terms()?;
             self.flatten_concatenations()?;
             self.simplify_operators()?;
             self.shrink_literals()?;
             self.drop_letters()?;
             self.narrow_assertions()?;
+            if has_signatures {
+                self.drop_commands(freedom.keep_logic)?;
+            }
             let smaller = self.size() < before;
             let stands = !smaller || self.milestone()?;
             if stands && !smaller {

@@ -24,7 +24,7 @@ impl Search<'_> {
         self.drop_arguments()?;
         let mut level = 0;
         while let Some(terms) = levels(self.best()).into_iter().nth(level) {
-            self.simplify_level(&terms)?;
+            self.simplify_level(&terms, &Kind::ALL)?;
             level += 1;
         }
         self.simplify_occurrences()?;
@@ -32,10 +32,10 @@ impl Search<'_> {
     }
 
     /// Simplifies terms of one level together: of several ways for each, all first ways, then all second ways…
-    fn simplify_level(&mut self, terms: &[TermId]) -> Result<(), Stop> {
+    pub(super) fn simplify_level(&mut self, terms: &[TermId], kinds: &[Kind]) -> Result<(), Stop> {
         let mut draft = Draft::new(self.best());
         let mut made: Vec<Edit> = Vec::new();
-        for kind in Kind::ALL {
+        for kind in kinds {
             let ways: Vec<Vec<Edit>> = terms.iter().map(|&term| kind.edits(&mut draft, term)).collect();
             for round in 0..ways.iter().map(Vec::len).max().unwrap_or(0) {
                 let open = |edit: &Edit| !made.iter().any(|done| done.subject() == edit.subject());

@@ -379,3 +379,5 @@ proptest! {
         }
     }
 }
+
+mod signatures;

@@ -102,6 +102,10 @@ fn a_night_fails_only_for_a_new_cause_and_bisect_names_its_commit() {
         assert_eq!(folder.read(&format!("nights/{night}/junit.xml")).contains("<failure"), code == 1);
     }
 
+    has(&folder.ends(1, &format!("{fuzz} --target ./z1 --out nights/4")), &["fails again: defect 001 of nights/0"]);
+    has(&folder.read("nights/4/summary.md"), &["1 fixed defect back"]);
+    folder.run(&format!("{fuzz} --target ./z1 --out nights/5"));
+
     folder.write("repo/build", "");
     git(&folder, "init");
     for (number, solver) in ["z0", "z0", "z1", "z1", "missing", "z1", "z2", "z2"].into_iter().enumerate() {
@@ -133,4 +137,26 @@ fn all_theories_get_their_turn_and_the_run_can_be_replayed() {
     );
     folder.run("fuzz --replay run --out again");
     assert_eq!(folder.read("again/evaluations.csv"), rows);
+}
+
+#[test]
+fn a_version_that_says_unknown_has_a_regression() {
+    let script = "(declare-const a Int)(declare-const b (Seq Int))(assert (not (seq.contains b (seq.++ b (seq.extract b 1 a)))))(check-sat)";
+    let folder = Folder::new(script, &["z3@5.4.2", "z3@5.5.0", "cvc5@1.4.2"]);
+    folder.run("triage a.smt2 --target z3@5.5.0 --reference z3@5.4.2 --limit 2s --confirm-limit 2s --out out");
+    has(&folder.read("out/clusters/001/report.json"), &[r#""kind": "gives-up""#]);
+    has(&folder.ends(1, "regress out --target z3@5.5.0"), &["unknown"]);
+    folder.run("regress out --target z3@5.4.2");
+}
+
+#[test]
+fn a_large_query_is_cut_to_its_unsat_core_in_two_steps() {
+    let axiom =
+        |n| format!("(declare-fun f{n} (Int) Int)(assert (forall ((x Int)) (! (> (f{n} x) {n}) :pattern ((f{n} x)))))");
+    let queries =
+        "(push 1)(assert (< (f1 0) 0))(check-sat)(pop 1)(assert (< (+ (f7 0) (f150 0) (f299 0)) 0))(check-sat)";
+    let folder = Folder::new(&((0..300).map(axiom).collect::<String>() + queries), &["z3@5.4.2", "cvc5@1.4.2"]);
+    folder.run("reduce a.smt2 --keep result --target z3@5.4.2 --reference cvc5@1.4.2 --max-tests 2 --out b.smt2");
+    let reduced = folder.read("b.smt2");
+    assert_eq!((reduced.matches("(assert").count(), reduced.matches("(check-sat").count()), (4, 1), "{reduced}");
 }

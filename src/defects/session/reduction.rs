@@ -144,6 +144,10 @@ impl SameCause<'_> {
 }
 
 impl Property for SameCause<'_> {
+    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
+        self.slow.unsat_core(script, interrupt)
+    }
+
     fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
         if rigour == Rigour::Look && self.is_small.load(Ordering::Relaxed) && self.session.has_spent_enough(self.work) {
             self.ended_early.store(true, Ordering::Relaxed);

@@ -13,7 +13,7 @@ use crate::record::{RunDirectory, names, open_defects, read_json};
 use crate::solver::profile::SolverSpec;
 
 /// Brings the counts of a run's summary up to date with its folders, and writes it. Returns how many new wrong answers, wrong
-/// models and crashes of the run's two solvers its hunt found.
+/// models and crashes of the run's two solvers its hunt found, plus the fixed defects that fail again.
 ///
 /// # Errors
 /// When a record cannot be read or written.
@@ -43,7 +43,7 @@ pub(in crate::job) fn recount(run: &RunDirectory, summary: &mut Summary) -> anyh
     summary.aftermath = aftermath;
     run.write(names::SUMMARY, &serde_json::to_vec_pretty(summary)?)?;
     job_summary::write(run, summary, &own, &earlier)?;
-    Ok(own.len() as u64)
+    Ok((own.len() + earlier.returned().count()) as u64)
 }
 
 /// What the run's solver in this role is called in the record of a hunt: its name with its version and options.

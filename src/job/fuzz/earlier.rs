@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
 use crate::defects::{Dismissal, Fact, Session, Store};
+use crate::guard::test::{self, Test};
 use crate::hunt::likeness::Likeness;
 use crate::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::job::instances::sorted;
@@ -13,6 +15,7 @@ use crate::job::known::whole_record;
 use crate::job::recorded::recorded;
 use crate::oracle::prover::{Prover, Question};
 use crate::record::{RunDirectory, names, read_json, read_screening, read_summary};
+use crate::smtlib::script::Script;
 use crate::solver::process::Interrupt;
 
 const FILE: &str = "earlier.json";
@@ -35,8 +38,14 @@ pub(super) struct Earlier {
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct KnownDefect {
     pub(super) cause: String,
-    /// Whether the target answers all its witnesses now.
+    /// Whether the target answers all its witnesses now, and does not contradict the reference.
     pub(super) fixed: bool,
+    /// Whether it was fixed in the run before, and fails again.
+    #[serde(default)]
+    pub(super) returned: bool,
+    /// How many runs have tried it. The record with the most is the latest.
+    #[serde(default)]
+    checks: u32,
 }
 
 impl Earlier {
@@ -63,7 +72,13 @@ impl Earlier {
             return Ok(());
         }
         let own = read_json::<Outcome>(&path.join(hunt_names::HUNT))?.unwrap_or_default().defects;
-        for finding in own.into_iter().map(|it| (it.shape, it.likeness)).chain(Earlier::read(path)?.findings) {
+        let taken = Earlier::read(path)?;
+        for (name, defect) in taken.defects {
+            if self.defects.get(&name).is_none_or(|it| it.checks < defect.checks) {
+                self.defects.insert(name, defect);
+            }
+        }
+        for finding in own.into_iter().map(|it| (it.shape, it.likeness)).chain(taken.findings) {
             if !self.findings.contains(&finding) {
                 self.findings.push(finding);
             }
@@ -92,6 +107,7 @@ impl Earlier {
         for (id, entry) in store.entries().iter().enumerate().filter(|(_, it)| it.found.name.starts_with("defect ")) {
             witnesses.entry(entry.found.name.clone()).or_default().push(id);
         }
+        let before = std::mem::take(&mut self.defects);
         for (name, ids) in witnesses {
             let mut entries = ids.iter().map(|&id| &store.entries()[id]);
             let cause = entries
@@ -100,17 +116,28 @@ impl Earlier {
                 .min_by_key(|it| it.vagueness())
                 .map(|it| it.key().to_string())
                 .unwrap_or_default();
+            let (was_fixed, checks) = before.get(&name).map_or((false, 0), |it| (it.fixed, it.checks));
+            // The two limits are far apart, so that noise does not change the state of a defect.
+            let limit = if was_fixed { session.confirm_limit() } else { session.short_limit() };
             let fixed = entries.try_fold(true, |fixed, entry| {
-                let question =
-                    Question { script: entry.script(), seed: None, limit: session.short_limit(), check_model: false };
-                anyhow::Ok(fixed && session.target.ask(&question, interrupt)?.timed.answer.is_solved())
+                anyhow::Ok(
+                    fixed
+                        && match retest(entry.script(), session, limit, interrupt)? {
+                            test::Outcome::Error => was_fixed,
+                            outcome => outcome == test::Outcome::Pass,
+                        },
+                )
             })?;
             for id in ids.into_iter().filter(|_| fixed) {
                 store.note(id, Fact::Dismissed(Dismissal::Answered));
             }
-            self.defects.insert(name, KnownDefect { cause, fixed });
+            self.defects.insert(name, KnownDefect { cause, fixed, returned: was_fixed && !fixed, checks: checks + 1 });
         }
         Ok(())
+    }
+
+    pub(super) fn returned(&self) -> impl Iterator<Item = (&String, &KnownDefect)> {
+        self.defects.iter().filter(|(_, it)| it.returned)
     }
 
     pub(super) fn has_finding(&self, finding: &Defect) -> bool {
@@ -119,4 +146,11 @@ impl Earlier {
             None => *shape == finding.shape,
         })
     }
+}
+
+/// Tests the target on a witness, with the reference's answers as the expected ones.
+fn retest(script: &Script, session: &Session, limit: Duration, interrupt: &Interrupt) -> anyhow::Result<test::Outcome> {
+    let reply = session.references.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
+    let expected = reply.answers(script).into_iter().map(|it| it.is_solved().then_some(it)).collect();
+    Ok(Test { script: script.clone(), expected, limit, ..Test::default() }.run(&session.target, interrupt)?.outcome)
 }

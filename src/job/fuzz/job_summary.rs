@@ -36,8 +36,12 @@ pub(super) fn write(run: &RunDirectory, summary: &Summary, wrong: &[Defect], ear
     }));
     let (target, reference, scripts) =
         (plain(&summary.target), plain(&summary.reference), counted(summary.evaluations as usize, "script"));
+    let again = match earlier.returned().count() {
+        0 => String::new(),
+        count => format!(", {} back", counted(count, "fixed defect")),
+    };
     let mut page = format!(
-        "# {}\n\n{target} against {reference}: {scripts}, seed {}, stopped by: {}.\n",
+        "# {}{again}\n\n{target} against {reference}: {scripts}, seed {}, stopped by: {}.\n",
         counted(failures.len(), "new defect"),
         summary.seed,
         summary.stop_reason
@@ -52,14 +56,12 @@ pub(super) fn write(run: &RunDirectory, summary: &Summary, wrong: &[Defect], ear
     }
     page += if earlier.defects.is_empty() { "" } else { "\n## Known defects\n\n" };
     for (name, known) in &earlier.defects {
-        let _ = writeln!(
-            page,
-            "- {}: {} ({})",
-            if known.fixed { "**fixed**" } else { "still fails" },
-            known.cause,
-            plain(name)
-        );
-        let outcome = if known.fixed { Outcome::Passed } else { Outcome::Skipped(format!("known: {}", known.cause)) };
+        let (state, outcome) = match (known.fixed, known.returned) {
+            (true, _) => ("**fixed**", Outcome::Passed),
+            (_, true) => ("**fails again**", Outcome::Failed { why: known.cause.clone(), text: String::new() }),
+            _ => ("still fails", Outcome::Skipped(format!("known: {}", known.cause))),
+        };
+        let _ = writeln!(page, "- {state}: {} ({})", known.cause, plain(name));
         cases.push(Case { name: name.clone(), outcome });
     }
     run.write("summary.md", page.as_bytes())?;

@@ -97,8 +97,10 @@ impl Fuzzed {
     fn known(&self) -> Vec<String> {
         let (fixed, open): (Vec<_>, Vec<_>) =
             Earlier::read(&self.root).unwrap_or_default().defects.into_iter().partition(|(_, it)| it.fixed);
+        let (returned, open): (Vec<_>, Vec<_>) = open.into_iter().partition(|(_, it)| it.returned);
+        let returned = returned.iter().map(|(name, it)| format!("fails again: {name}: {}", it.cause));
         let open = (!open.is_empty()).then(|| format!("not fixed yet: {}", counted(open.len(), "known defect")));
-        fixed.iter().map(|(name, it)| format!("fixed: {name}: {}", it.cause)).chain(open).collect()
+        fixed.iter().map(|(name, it)| format!("fixed: {name}: {}", it.cause)).chain(returned).chain(open).collect()
     }
 
     /// A warning if fewer than one script in fifty gave the target real work.
@@ -228,7 +230,7 @@ mod tests {
 
     fn fuzzed(summary: &Summary, root: &Path, is_interrupted: bool) -> Fuzzed {
         let (summary, root) = (summary.clone(), root.to_owned());
-        Fuzzed { summary, root, replayed: None, is_interrupted, own_wrong_answers: 0 }
+        Fuzzed { summary, root, replayed: None, is_interrupted, other_failures: 0 }
     }
 
     fn text(summary: &Summary, is_interrupted: bool) -> String {

@@ -39,6 +39,10 @@ impl Prover for Fake {
         "1.0"
     }
 
+    fn executable(&self) -> Option<&std::path::Path> {
+        Some(self.name.as_ref())
+    }
+
     fn dialect(&self) -> Dialect {
         Dialect::SmtLib25
     }
@@ -218,4 +222,14 @@ fn a_report_is_ready_to_paste() {
     let report =
         DefectReport { confirmed: &confirmed, for_target: &instance, for_reference: &other, machine: &machine };
     insta::assert_snapshot!(report.markdown());
+}
+
+#[test]
+fn a_late_answer_is_a_regression_only_against_another_version() {
+    let late = Fake { name: "z3@2", answer: |_| (Answer::Sat, 6.0, "sat") };
+    let older = Fake { name: "z3@1", ..QUICK_SAT };
+    let slower = confirmed(&late, &older, &[&SAYS_SAT]);
+    assert_eq!((slower.kind(), slower.answered_after()), ("slower", Some(6.0)));
+    refused(&late, &QUICK_SAT, &[&SAYS_SAT]);
+    refused(&Fake { answer: |_| (Answer::Sat, 4.0, "sat"), ..late }, &older, &[&SAYS_SAT]);
 }

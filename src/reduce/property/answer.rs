@@ -1,5 +1,6 @@
 //! `result`, `crash` and `invalid-model`: the target answers as it answered the input.
 
+use std::sync::{Mutex, MutexGuard};
 use std::time::Duration;
 
 use super::{Judgement, Meter, Prescreen, Property, Rigour};
@@ -7,6 +8,7 @@ use crate::evaluate::runtime::ran_out;
 use crate::oracle::OracleError;
 use crate::oracle::prover::{Prover, Question};
 use crate::oracle::queries::NO_QUERY;
+use crate::reduce::slicing::has_many_assertions;
 use crate::smtlib::script::Script;
 use crate::solver::answer::Answer;
 use crate::solver::answer::crash::is_same_crash;
@@ -58,6 +60,9 @@ impl RunLimit {
     }
 }
 
+/// A candidate of a large query gets twice the time of the last accepted one, and this.
+const QUICK_MARGIN: Duration = Duration::from_millis(30);
+
 /// The property that the target answers as it does, and the reference too.
 #[derive(Debug)]
 pub struct KeptAnswer<'a> {
@@ -74,6 +79,9 @@ pub struct KeptAnswer<'a> {
     limit: Duration,
     meter: &'a Meter,
     prescreen: Prescreen,
+    /// The limit of the candidates of a large query, which follows the last that had the property. Without an axiom that it needs,
+    /// a solver tends to instantiate the others until it is stopped.
+    quick_limit: Option<Mutex<Duration>>,
 }
 
 impl<'a> KeptAnswer<'a> {
@@ -101,11 +109,17 @@ impl<'a> KeptAnswer<'a> {
             limit: limit.of_input(),
             meter,
             prescreen: Prescreen::default(),
+            quick_limit: None,
         };
-        let (answers, cpu_seconds) = unsettled.ask(target, script, interrupt)?;
+        let (answers, cpu_seconds) = unsettled.ask(target, script, unsettled.limit, interrupt)?;
         (unsettled.seconds, unsettled.limit) = (cpu_seconds, limit.of_candidates(cpu_seconds));
         let reference = reference.filter(|_| keeps == Keeps::Result);
-        let others = reference.map(|it| unsettled.ask(it, script, interrupt)).transpose()?.unwrap_or_default().0;
+        let others = reference
+            .map(|it| unsettled.ask(it, script, unsettled.limit, interrupt))
+            .transpose()?
+            .unwrap_or_default()
+            .0;
+        unsettled.quick_limit = (keeps == Keeps::Result && has_many_assertions(script)).then(|| unsettled.limit.into());
         unsettled.query = telling_query(&answers, &others);
         let answer =
             answers.get(unsettled.query).cloned().unwrap_or_else(|| Answer::Rejected(format!("the script {NO_QUERY}")));
@@ -134,6 +148,7 @@ impl<'a> KeptAnswer<'a> {
             limit,
             meter,
             prescreen: Prescreen::default(),
+            quick_limit: None,
         }
     }
 
@@ -171,19 +186,26 @@ impl<'a> KeptAnswer<'a> {
         &self,
         prover: &dyn Prover,
         script: &Script,
+        limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<(Vec<Answer>, f64), OracleError> {
         let check_model = self.keeps == Keeps::InvalidModel;
-        let reply = prover.ask(&Question { script, seed: None, limit: self.limit, check_model }, interrupt)?;
-        self.meter.add(&reply.timed, ran_out(&reply.timed, self.limit));
+        let reply = prover.ask(&Question { script, seed: None, limit, check_model }, interrupt)?;
+        self.meter.add(&reply.timed, ran_out(&reply.timed, limit));
         Ok((
             if self.keeps == Keeps::Result { reply.answers(script) } else { vec![reply.timed.answer] },
             reply.timed.cpu_seconds,
         ))
     }
 
-    fn judge_once(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
-        let (answers, _) = self.ask(rigour.prover(self.target, interrupt), script, interrupt)?;
+    fn judge_once(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<Judgement, OracleError> {
+        let (answers, mut seconds) = self.ask(rigour.prover(self.target, interrupt), script, limit, interrupt)?;
         if !answers.iter().any(|answer| alike(answer, &self.answer)) {
             return Ok(if answers.last().is_some_and(Answer::is_solved) {
                 Judgement::TargetAnswers
@@ -191,16 +213,39 @@ impl<'a> KeptAnswer<'a> {
                 Judgement::Fails
             });
         }
-        let Some((reference, kept)) = &self.reference else { return Ok(Judgement::Holds) };
-        let (others, _) = self.ask(rigour.prover(*reference, interrupt), script, interrupt)?;
-        let holds = answers.iter().zip(&others).any(|(answer, other)| alike(answer, &self.answer) && other == kept);
-        Ok(if holds { Judgement::Holds } else { Judgement::Fails })
+        if let Some((reference, kept)) = &self.reference {
+            let (others, theirs) = self.ask(rigour.prover(*reference, interrupt), script, limit, interrupt)?;
+            if !answers.iter().zip(&others).any(|(answer, other)| alike(answer, &self.answer) && other == kept) {
+                return Ok(Judgement::Fails);
+            }
+            seconds = seconds.max(theirs);
+        }
+        if let Some(mut quick) = self.quick_limit() {
+            *quick = (Duration::from_secs_f64(2.0 * seconds) + QUICK_MARGIN).min(self.limit);
+        }
+        Ok(Judgement::Holds)
+    }
+
+    fn quick_limit(&self) -> Option<MutexGuard<'_, Duration>> {
+        self.quick_limit.as_ref()?.lock().ok()
     }
 }
 
 impl Property for KeptAnswer<'_> {
+    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
+        let said = self.reference.iter().map(|(solver, answer)| (*solver, answer)).chain([(self.target, &self.answer)]);
+        self.meter.unsat_core(
+            said.filter(|(_, answer)| **answer == Answer::Unsat).map(|(solver, _)| solver),
+            script,
+            self.limit,
+            interrupt,
+        )
+    }
+
     fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
-        self.prescreen.judge((self.target, rigour), interrupt, |rigour| self.judge_once(script, rigour, interrupt))
+        let limit = self.quick_limit().filter(|_| rigour == Rigour::Look).map_or(self.limit, |it| *it);
+        self.prescreen
+            .judge((self.target, rigour), interrupt, |rigour| self.judge_once(script, rigour, limit, interrupt))
     }
 }
 

@@ -44,6 +44,10 @@ impl<'a> StillGood<'a> {
 }
 
 impl Property for StillGood<'_> {
+    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
+        self.property.unsat_core(script, interrupt)
+    }
+
     fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
         self.has_just_failed.store(false, Ordering::Relaxed);
         let judgement = self.property.judge(script, rigour, interrupt)?;

@@ -1,10 +1,16 @@
 //! What a reduction spends on solvers.
 
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
 use crate::evaluate::individual::Timed;
+use crate::oracle::OracleError;
+use crate::oracle::prover::Prover;
+use crate::oracle::unsat_core::unsat_core;
+use crate::smtlib::script::Script;
+use crate::solver::process::Interrupt;
 
 /// Counts runs, from several threads.
 #[derive(Debug, Default)]
@@ -37,6 +43,23 @@ impl Meter {
     pub fn charge(&self, seconds: f64) {
         self.calls.fetch_add(1, Ordering::Relaxed);
         self.microseconds.fetch_add((seconds.max(0.0) * 1e6) as u64, Ordering::Relaxed);
+    }
+
+    /// The unsat cores of these solvers together, with their runs counted.
+    pub(super) fn unsat_core<'a>(
+        &self,
+        solvers: impl IntoIterator<Item = &'a dyn Prover>,
+        script: &Script,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<Vec<usize>, OracleError> {
+        let mut all = Vec::new();
+        for solver in solvers {
+            let (core, timed) = unsat_core(solver, script, limit, interrupt)?;
+            self.add(&timed, false);
+            all.extend(core);
+        }
+        Ok(all)
     }
 
     /// What was spent so far.

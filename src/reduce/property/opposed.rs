@@ -82,6 +82,15 @@ impl<'a> Opposed<'a> {
 }
 
 impl Property for Opposed<'_> {
+    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
+        self.meter.unsat_core(
+            self.trusted.first().copied().into_iter().chain([self.target]),
+            script,
+            self.limit,
+            interrupt,
+        )
+    }
+
     fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
         self.prescreen.judge((self.target, rigour), interrupt, |rigour| {
             Ok(if self.truth_by(rigour, script, interrupt)?.is_ok() { Judgement::Holds } else { Judgement::Fails })

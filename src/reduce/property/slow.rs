@@ -253,6 +253,10 @@ impl<'a> Slow<'a> {
 }
 
 impl Property for Slow<'_> {
+    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
+        self.meter.unsat_core([self.reference], script, self.settings.limit, interrupt)
+    }
+
     fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
         // The reference is asked first: it always answers soon, or the script is of no use.
         let Some(seconds) = self.reference_answers(script, rigour, interrupt)? else { return Ok(Judgement::Fails) };

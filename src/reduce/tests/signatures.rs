@@ -1,0 +1,21 @@
+//! Patterns, binders, parameters, sorts and datatypes.
+
+use super::{Strategy, Words, reduced, script_of, text_of};
+
+fn keeping(words: &[&'static str], text: &str) -> String {
+    text_of(&reduced(&script_of(text), &Words::new(words), Strategy::Levels, 1).expect("the input has them").script)
+}
+
+#[test]
+fn a_pattern_keeps_its_functions_and_gets_their_new_names() {
+    let text = "(declare-sort |T@U| 0)(declare-fun trigger (T@U Int) Int)(declare-fun holds (T@U) Bool)\
+        (assert (forall ((first T@U) (unused Int)) (! (holds first) :qid axiom :pattern ((trigger first 1)))))(check-sat)";
+    insta::assert_snapshot!(keeping(&["forall", ":pattern (("], text), @"");
+}
+
+#[test]
+fn unused_datatypes_constructors_and_fields_go() {
+    let text = "(declare-datatypes ((List 0) (Pair 0)) (((nil) (cons (head Int) (tail List))) ((pair (left List) (right Int)))))\
+        (declare-fun list () List)(assert ((_ is cons) list))(check-sat)";
+    insta::assert_snapshot!(keeping(&["(_ is"], text), @"");
+}
