@@ -51,8 +51,12 @@ impl Search<'_> {
     }
 
     fn keep_core(&mut self) -> Result<(), Stop> {
-        let core: FxHashSet<usize> = self.unsat_core()?.into_iter().collect();
+        let mut core: FxHashSet<usize> = self.unsat_core()?.into_iter().collect();
         let draft = Draft::new(self.best());
+        if core.is_empty() {
+            // Verifiers assert the goal last.
+            core.extend(assertion_indices(&draft.script).pop());
+        }
         // An axiom outside of the core may still be needed, for a term that triggers another one.
         let others = assertion_indices(&draft.script).into_iter().filter(|it| !core.contains(it));
         self.make(&draft, &others.map(Edit::Drop).collect::<Vec<_>>()).map(drop)

@@ -244,6 +244,10 @@ impl Property for KeptAnswer<'_> {
 
     fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
         let limit = self.quick_limit().filter(|_| rigour == Rigour::Look).map_or(self.limit, |it| *it);
+        // A fork server saves little of a long run, and doubles it where the candidate is accepted.
+        if self.quick_limit.is_some() && limit > 3 * QUICK_MARGIN {
+            return self.judge_once(script, Rigour::Whole, limit, interrupt);
+        }
         self.prescreen
             .judge((self.target, rigour), interrupt, |rigour| self.judge_once(script, rigour, limit, interrupt))
     }
