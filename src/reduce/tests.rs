@@ -63,7 +63,7 @@ fn script_of(text: &str) -> Script {
         .unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-fn reduced(script: &Script, property: &Words, strategy: Strategy, jobs: usize) -> Option<Reduction> {
+fn reduced(script: &Script, property: &dyn Property, strategy: Strategy, jobs: usize) -> Option<Reduction> {
     let pool = rayon::ThreadPoolBuilder::new().num_threads(jobs).build().expect("threads");
     let plan = Plan {
         strategy,
@@ -354,7 +354,7 @@ fn a_definition_stays_while_a_term_that_it_names_is_used() {
     // The annotations are needed, so that the definitions cannot be expanded.
     let property = Words::new(&[":named foo", "(assert", "foo"]);
     let text = text_of(&reduced(&script_of(named), &property, Strategy::Levels, 1).expect("the input has it").script);
-    assert!(text.contains("(define-fun f () Bool (! a :named foo))\n(assert foo)"), "{text}");
+    assert!(text.contains("(define-fun b () Bool (! a :named foo))\n(assert foo)"), "{text}");
     assert!(!text.contains("bar") && !text.contains("status"), "{text}");
 }
 

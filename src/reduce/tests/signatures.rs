@@ -1,9 +1,25 @@
 //! Patterns, binders, parameters, sorts and datatypes.
 
-use super::{Strategy, Words, reduced, script_of, text_of};
+use super::*;
+
+/// As a solver does, it refuses a script that lacks a declaration.
+struct WellFormed(Words);
+
+impl Property for WellFormed {
+    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+        if parse(&text_of(script), "", &ParseOptions::default()).is_err() {
+            return Ok(Judgement::Fails);
+        }
+        self.0.judge(script, rigour, interrupt)
+    }
+}
 
 fn keeping(words: &[&'static str], text: &str) -> String {
-    text_of(&reduced(&script_of(text), &Words::new(words), Strategy::Levels, 1).expect("the input has them").script)
+    text_of(
+        &reduced(&script_of(text), &WellFormed(Words::new(words)), Strategy::Levels, 1)
+            .expect("the input has them")
+            .script,
+    )
 }
 
 #[test]
