@@ -17,6 +17,7 @@ jobs:
       - uses: actions/checkout@v5
       - run: cmake -B build -DCMAKE_BUILD_TYPE=Release && cmake --build build -j 4
       - run: |
+          rustup update stable
           cargo install --locked --git "$URL" mulstringfuzz
           mulstringfuzz setup z3@5.4.2 cvc5@1.4.2 cvc4@1.8
       - uses: actions/cache/restore@v5
@@ -36,7 +37,7 @@ jobs:
           path: nights
           key: ${{ env.NIGHT }}
       - if: ${{ !cancelled() && steps.fuzz.outcome != 'skipped' }}
-        run: cat "$NIGHT/summary.md" >>"$GITHUB_STEP_SUMMARY"
+        run: test ! -f "$NIGHT/summary.md" || cat "$NIGHT/summary.md" >>"$GITHUB_STEP_SUMMARY"
       - if: failure()
         uses: actions/upload-artifact@v6
         with:

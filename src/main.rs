@@ -14,6 +14,11 @@ fn main() -> ExitCode {
     console::explain_panics();
     let result = match CommandLine::try_parse() {
         Ok(line) => run(&line),
+        // `git bisect run` would take the usual code of a usage error for a bad commit.
+        Err(told) if told.use_stderr() && std::env::args_os().any(|word| word == "--bisect") => {
+            drop(told.print());
+            return 128.into();
+        }
         Err(told) => StandardOutput::default().tell_usage(&told),
     };
     match result {

@@ -103,7 +103,7 @@ pub struct ReduceArgs {
     /// The random seed of the strategy
     #[arg(long, default_value_t = 0, help_heading = HOW)]
     pub seed: u64,
-    /// Candidates to try at once; the result does not depend on it
+    /// Candidates to try at once; the result does not depend on it, except by timing
     #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = HOW)]
     pub jobs: NonZeroUsize,
     /// Write the result to this file, and the best so far while the reduction goes on [default: standard output]. After

@@ -125,8 +125,8 @@ impl Session {
         (self.limits.search_limit / SHORT_SHARE).max(SHORTEST_SHORT).min(self.limits.search_limit)
     }
 
-    pub(crate) fn confirm_limit(&self) -> Duration {
-        self.limits.confirm_limit
+    pub(crate) fn limit(&self) -> Duration {
+        self.limits.search_limit
     }
 
     fn first_limits(&self) -> ConfirmSettings {

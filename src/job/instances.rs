@@ -143,7 +143,10 @@ pub(crate) fn scripts_at(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
     if is_standard_input(path) || !fs::metadata(path).with_context(unreadable)?.is_dir() {
         return Ok(vec![path.to_owned()]);
     }
-    let (scripts, skipped): (Vec<_>, Vec<_>) = files_below(path)?.into_iter().partition(|file| is_script(file));
+    let (scripts, skipped): (Vec<_>, Vec<_>) = files_below(path)?
+        .into_iter()
+        .filter(|file| !file.to_string_lossy().ends_with(".expected.out"))
+        .partition(|file| is_script(file));
     if let Some(first) = skipped.first() {
         let (files, first) = (counted(skipped.len(), "file"), first.strip_prefix(path).unwrap_or(first).display());
         note::once(&format!(

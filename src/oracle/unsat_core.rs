@@ -5,14 +5,13 @@ use std::time::Duration;
 use super::OracleError;
 use super::prover::{Prover, Question};
 use crate::evaluate::individual::Timed;
+use crate::smtlib::annotation::name_in;
 use crate::smtlib::script::{Command, Script};
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{Head, Parts};
 use crate::solver::answer::Answer;
 use crate::solver::process::Interrupt;
-
-const LABEL: &str = "core!";
 
 /// The positions of the assertions in the core of the last query, and the run. A solver that gives no core gives no positions.
 pub(crate) fn unsat_core(
@@ -21,18 +20,27 @@ pub(crate) fn unsat_core(
     limit: Duration,
     interrupt: &Interrupt,
 ) -> Result<(Vec<usize>, Timed), OracleError> {
-    let mut named = script.clone();
+    let (mut named, mut positions) = (script.clone(), rustc_hash::FxHashMap::default());
     named.commands.truncate(script.queries().next_back().map_or(0, |last| last + 1));
     for (position, command) in named.commands.iter_mut().enumerate() {
         if let Command::Assert(term) = command {
-            let head = Head::Annotation(Symbol::new(&format!(":named {LABEL}{position}")));
+            // cvc5 reports only one name of an assertion.
+            if let Head::Annotation(text) = named.terms.head(*term)
+                && let Some(name) = name_in(text.as_str())
+            {
+                positions.insert(name.as_str().to_owned(), position);
+                continue;
+            }
+            positions.insert(format!("core!{position}"), position);
+            let head = Head::Annotation(Symbol::new(&format!(":named core!{position}")));
             *term = named.terms.intern(Parts { head, sort: Sort::BOOL, arguments: &[*term], words: &[], binders: &[] });
         }
     }
+    named.commands.retain(|it| !it.is_other("set-option :produce-unsat-cores"));
     named.commands.insert(0, Command::Other(Symbol::new("(set-option :produce-unsat-cores true)")));
     named.commands.push(Command::Other(Symbol::new("(get-unsat-core)")));
     let reply = solver.ask(&Question { script: &named, seed: None, limit, check_model: false }, interrupt)?;
     let output = if reply.answers(&named).last() == Some(&Answer::Unsat) { reply.output.as_str() } else { "" };
     let words = output.split(|c: char| c.is_whitespace() || "()|".contains(c));
-    Ok((words.filter_map(|word| word.strip_prefix(LABEL)?.parse().ok()).collect(), reply.timed))
+    Ok((words.filter_map(|word| positions.get(word).copied()).collect(), reply.timed))
 }

@@ -115,7 +115,7 @@ fn bindings(tokens: &Tokens) -> Vec<Patch> {
 /// Writes the value of a `let` in the place of its name.
 fn lets(tokens: &Tokens) -> Vec<Patch> {
     let each = binders(tokens, &["let"]).flat_map(|binder @ (_, bound, body)| {
-        tokens.items(bound).into_iter().map(move |binding| {
+        tokens.items(bound).into_iter().filter(|&it| tokens.items(it).len() == 2).map(move |binding| {
             let uses = tokens.replacing(binding + 1, tokens.span(body), &tokens.words(binding + 2).join(" "));
             [uses, unbound(tokens, binder, &[binding])].concat()
         })

@@ -6,6 +6,7 @@ use super::edit::{Draft, Edit};
 use super::search::{Search, Stop};
 use super::terms::{Kind, levels};
 use crate::operator::declarations::{assertion_indices, drop_unused};
+use crate::operator::normal::{Opening, opened};
 use crate::oracle::queries::alone;
 use crate::smtlib::script::{Command, Script};
 use crate::smtlib::sort::Sort;
@@ -22,6 +23,8 @@ pub(super) fn has_many_assertions(script: &Script) -> bool {
 impl Search<'_> {
     /// Reduces a large query while that goes quickly. Its options and `let`s stay, because solvers are slow without them.
     pub(super) fn slice(&mut self) -> Result<(), Stop> {
+        // A solver fails on a `:status` that the first dropped assertion has made wrong.
+        self.first(opened(self.best(), &[Opening::Remarks]))?;
         self.keep_one_query()?;
         loop {
             let before = self.size().bytes;
@@ -59,7 +62,9 @@ impl Search<'_> {
         }
         // An axiom outside of the core may still be needed, for a term that triggers another one.
         let others = assertion_indices(&draft.script).into_iter().filter(|it| !core.contains(it));
-        self.make(&draft, &others.map(Edit::Drop).collect::<Vec<_>>()).map(drop)
+        self.make(&draft, &others.map(Edit::Drop).collect::<Vec<_>>())?;
+        // A stop keeps only what a milestone has verified.
+        self.settle().map(drop)
     }
 
     fn keep_one_query(&mut self) -> Result<(), Stop> {

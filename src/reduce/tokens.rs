@@ -65,10 +65,10 @@ impl Tokens {
         std::iter::successors(inside(list + 1), |&at| inside(self.ends[at])).collect()
     }
 
-    /// The lists that begin with one of these words, each with its further items.
+    /// The lists that begin with one of these words, each with its further items, of which it has some.
     pub(super) fn lists<'a>(&'a self, heads: &'a [&str]) -> impl Iterator<Item = (usize, Vec<usize>)> + 'a {
         let found = self.all().filter(|&at| self.word(at) == "(" && heads.contains(&self.word(at + 1)));
-        found.map(|at| (at, self.items(at).split_off(1)))
+        found.map(|at| (at, self.items(at).split_off(1))).filter(|(_, items)| !items.is_empty())
     }
 
     pub(super) fn without(&self, at: usize) -> (Range<usize>, String) {

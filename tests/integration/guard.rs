@@ -61,6 +61,7 @@ fn regress_judges_every_answer_and_has_the_exit_codes_of_git_bisect() {
         (3, "a.smt2 --target ./none"),
         (125, "a.smt2 --target ./none --bisect"),
         (2, "none --target z3@5.4.2"),
+        (128, "a.smt2 --target z3@5.4.2 --limt 1s --bisect"),
         (128, "none --target z3@5.4.2 --bisect"),
     ] {
         folder.ends(code, &format!("regress {line}"));
@@ -150,13 +151,16 @@ fn a_version_that_says_unknown_has_a_regression() {
 }
 
 #[test]
-fn a_large_query_is_cut_to_its_unsat_core_in_two_steps() {
+fn a_large_query_is_cut_to_its_unsat_core_in_three_steps() {
     let axiom =
         |n| format!("(declare-fun f{n} (Int) Int)(assert (forall ((x Int)) (! (> (f{n} x) {n}) :pattern ((f{n} x)))))");
     let queries =
         "(push 1)(assert (< (f1 0) 0))(check-sat)(pop 1)(assert (< (+ (f7 0) (f150 0) (f299 0)) 0))(check-sat)";
-    let folder = Folder::new(&((0..300).map(axiom).collect::<String>() + queries), &["z3@5.4.2", "cvc5@1.4.2"]);
-    folder.run("reduce a.smt2 --keep result --target z3@5.4.2 --reference cvc5@1.4.2 --max-tests 2 --out b.smt2");
+    let folder = Folder::new(
+        &((0..300).map(axiom).collect::<String>() + "(set-info :x (!))(set-info :status unsat)" + queries),
+        &["z3@5.4.2", "cvc5@1.4.2"],
+    );
+    folder.run("reduce a.smt2 --keep result --target z3@5.4.2 --reference cvc5@1.4.2 --max-tests 3 --out b.smt2");
     let reduced = folder.read("b.smt2");
     assert_eq!((reduced.matches("(assert").count(), reduced.matches("(check-sat").count()), (4, 1), "{reduced}");
 }

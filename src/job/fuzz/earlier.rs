@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
@@ -117,16 +116,8 @@ impl Earlier {
                 .map(|it| it.key().to_string())
                 .unwrap_or_default();
             let (was_fixed, checks) = before.get(&name).map_or((false, 0), |it| (it.fixed, it.checks));
-            // The two limits are far apart, so that noise does not change the state of a defect.
-            let limit = if was_fixed { session.confirm_limit() } else { session.short_limit() };
             let fixed = entries.try_fold(true, |fixed, entry| {
-                anyhow::Ok(
-                    fixed
-                        && match retest(entry.script(), session, limit, interrupt)? {
-                            test::Outcome::Error => was_fixed,
-                            outcome => outcome == test::Outcome::Pass,
-                        },
-                )
+                anyhow::Ok(fixed && passes(entry.script(), was_fixed, session, interrupt)?)
             })?;
             for id in ids.into_iter().filter(|_| fixed) {
                 store.note(id, Fact::Dismissed(Dismissal::Answered));
@@ -148,9 +139,17 @@ impl Earlier {
     }
 }
 
-/// Tests the target on a witness, with the reference's answers as the expected ones.
-fn retest(script: &Script, session: &Session, limit: Duration, interrupt: &Interrupt) -> anyhow::Result<test::Outcome> {
-    let reply = session.references.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
-    let expected = reply.answers(script).into_iter().map(|it| it.is_solved().then_some(it)).collect();
-    Ok(Test { script: script.clone(), expected, limit, ..Test::default() }.run(&session.target, interrupt)?.outcome)
+/// Whether the target passes a witness. In doubt a defect keeps its state, so that noise or a wrong reference fails no run.
+fn passes(script: &Script, was_fixed: bool, session: &Session, interrupt: &Interrupt) -> anyhow::Result<bool> {
+    let limit = if was_fixed { session.limit() } else { session.short_limit() };
+    let mut test =
+        Test { script: script.clone(), expected: vec![None; script.queries().count()], limit, ..Test::default() };
+    if !was_fixed {
+        let reply = session.references.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
+        test.expected = reply.answers(script).into_iter().map(|it| it.is_solved().then_some(it)).collect();
+    }
+    Ok(match test.run(&session.target, interrupt)?.outcome {
+        test::Outcome::Error => was_fixed,
+        outcome => outcome == test::Outcome::Pass,
+    })
 }

@@ -6,6 +6,7 @@ use std::time::Duration;
 use anyhow::ensure;
 
 use crate::config::parse_duration;
+use crate::defects::Store;
 use crate::defects::views::{CLUSTERS, JSON, REPORT_JSON, WITNESSES};
 use crate::guard::test::Test;
 use crate::hunt::outcome::{
@@ -20,6 +21,7 @@ use crate::operator::declarations::is_status;
 use crate::oracle::correctness::Kind;
 use crate::oracle::performance::Confirmed;
 use crate::record::{INSTANCE, RunDirectory, names, read_json, version};
+use crate::smtlib::canonical::canonical_hash;
 use crate::smtlib::script::{Command, Script};
 use crate::solver::answer::Answer;
 use crate::solver::profile::Profiles;
@@ -49,7 +51,7 @@ impl Suite {
         Ok(known_profiles(self.profiles.as_deref(), &Cache::locate()?)?)
     }
 
-    /// The best witness of each defect, and the others too if `all_witnesses`.
+    /// The confirmed witnesses of each defect, and the others too if `all_witnesses`.
     pub(super) fn tests(&self, all_witnesses: bool) -> anyhow::Result<Vec<Test>> {
         ensure!(self.limit != Some(Duration::ZERO), "--limit must be longer than 0");
         let mut files = Vec::new();
@@ -63,20 +65,24 @@ impl Suite {
                 path.display()
             );
         }
-        let mut tests = Vec::new();
+        let (mut tests, mut stores) = (Vec::new(), std::collections::BTreeMap::new());
         for file in files {
             let best = self.test(&file)?;
             let folder = file.with_file_name(WITNESSES);
-            let mut others =
-                if all_witnesses && file.ends_with(names::REDUCED) && !self.paths.contains(&file) && folder.is_dir() {
-                    scripts_at(&folder)?
-                } else {
-                    Vec::new()
-                };
+            let mut others = if file.ends_with(names::REDUCED) && !self.paths.contains(&file) && folder.is_dir() {
+                scripts_at(&folder)?
+            } else {
+                Vec::new()
+            };
             others.sort_by_cached_key(|it| it.metadata().map_or(0, |it| it.len()));
             tests.push(best.clone());
-            for other in others.iter().take(MOST_WITNESSES) {
-                tests.push(Test { limit: best.limit, checks_model: false, ..self.test(other)? });
+            let Some(home) = file.ancestors().nth(3).filter(|_| !others.is_empty()) else { continue };
+            let confirmed = stores.entry(home.to_owned()).or_insert_with(|| confirmed_in(home));
+            for (place, other) in others.iter().enumerate() {
+                let test = Test { limit: best.limit, checks_model: false, ..self.test(other)? };
+                if (all_witnesses && place < MOST_WITNESSES) || confirmed.contains(&canonical_hash(&test.script)) {
+                    tests.push(test);
+                }
             }
         }
         Ok(tests)
@@ -211,4 +217,10 @@ fn expected(file: &Path, text: &str, script: &Script) -> anyhow::Result<Vec<Opti
 /// What follows `name` in the comments that begin with it.
 fn directives<'a>(text: &'a str, name: &'a str) -> impl Iterator<Item = &'a str> {
     text.lines().filter_map(move |line| line.strip_prefix(';')?.trim_start().strip_prefix(name))
+}
+
+/// The scripts that were each reported as a defect. They stay tests when their causes turn out to be one.
+fn confirmed_in(home: &Path) -> Vec<u128> {
+    let store = Store::read(home).ok().flatten();
+    store.iter().flat_map(Store::entries).filter(|it| it.is_confirmed()).map(|it| canonical_hash(it.script())).collect()
 }

@@ -1,0 +1,5 @@
+(declare-fun a () Int)
+(declare-fun b () (Seq Int))
+(declare-fun c () (Seq Int))
+(assert (not (seq.contains b (seq.extract c 1 a))))
+(check-sat)

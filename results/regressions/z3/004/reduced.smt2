@@ -1,0 +1,5 @@
+(declare-fun a () Int)
+(declare-fun b () (Seq Int))
+(declare-fun c () (Seq Int))
+(assert (= (seq.unit 3) (seq.unit (seq.indexof b c a))))
+(check-sat)

@@ -1,0 +1,5 @@
+(declare-fun a () Real)
+(declare-fun b () Bool)
+(assert (forall ((q0 Real)) (distinct (/ a q0) q0)))
+(assert (or b (= (/ 0.0 0.0) 0.0)))
+(check-sat)

@@ -1,0 +1,6 @@
+(declare-fun a () Real)
+(declare-fun b () Real)
+(assert (= a (* 2.0 (+ b a))))
+(assert (is_int a))
+(assert (or (not (is_int (+ a a))) (< 0.0 b)))
+(check-sat)

@@ -1,0 +1,8 @@
+(declare-fun a () Real)
+(declare-fun b () Real)
+(declare-fun c () Real)
+(declare-fun d () Real)
+(assert (not (< b c)))
+(assert (= 0.0 (- (- (* d d) (* d (* c d))) c)))
+(assert (< (+ (* (* c b) b) (- a (* (- 17.5) b))) (* (- a d) (* (- a c) (* a d)))))
+(check-sat)

@@ -1,0 +1,5 @@
+(declare-fun a () String)
+(declare-fun b () String)
+(declare-fun c () Int)
+(assert (not (>= 0 (str.indexof a b c))))
+(check-sat)

@@ -1,0 +1,5 @@
+(declare-fun a () String)
+(declare-fun b () Int)
+(assert (str.contains "a" a))
+(assert (str.prefixof (str.replace (str.at "1" b) "a" (str.at a 3)) (str.at "" b)))
+(check-sat)

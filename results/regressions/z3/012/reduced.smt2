@@ -1,0 +1,7 @@
+(declare-fun a () Int)
+(declare-fun b () Int)
+(declare-fun c () Int)
+(assert (= b (* b b (- b c))))
+(assert (distinct 1 (mod (mod a (* a 4)) 3)))
+(assert (= a b))
+(check-sat)

@@ -1,0 +1,6 @@
+(declare-fun a () Real)
+(declare-fun b () Real)
+(declare-fun c () Real)
+(assert (forall ((q0 Real)) (or (= (- c (* b q0)) (- a (* q0 q0))) (< (* 4.5 q0) c))))
+(assert (= 1.0 (* c a)))
+(check-sat)

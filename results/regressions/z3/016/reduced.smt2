@@ -1,0 +1,5 @@
+(declare-fun a (Int) Int)
+(declare-fun c () Int)
+(assert (forall ((q0 Int)) (forall ((q1 Int)) (or (= c 1) (< (+ q1 c) (a q0))))))
+(assert (= (a c) 0))
+(check-sat)
