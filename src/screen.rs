@@ -12,7 +12,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 pub(crate) use rungs::Rungs;
+use target::TargetRun;
 
+use crate::evaluate::behaviour::{Behaviour, is_trivial, work_of};
 use crate::evaluate::individual::{Individual, Observation, Screened, Timed};
 use crate::evaluate::runtime::is_valid;
 use crate::evaluate::{EvaluateError, Observe, Observed};
@@ -40,6 +42,8 @@ pub(crate) struct Ladder<'a> {
     pub(crate) rungs: Rungs,
     /// Whether the references are asked where the target gives up.
     pub(crate) unknown_counts: bool,
+    /// Whether the search needs the counters of both solvers, also of a script that the target answers quickly.
+    pub(crate) compares_work: bool,
     pub(crate) account: &'a Account,
     /// What else is observed of the target.
     pub(crate) observe: &'a Observe,
@@ -71,7 +75,9 @@ impl Ladder<'_> {
             !is_known && referred.get_or_init(refer).as_ref().is_ok_and(|(_, timed, _)| timed.answer.is_solved())
         };
         let pause = Pause { after_seconds: first.as_secs_f64(), goes_on: &goes_on };
-        let within = |work| target::run((self.target, &individual.script), (last, work), Some(pause), interrupt);
+        let within = |work| {
+            target::run((self.target, &individual.script), (last, work), (Some(pause), self.compares_work), interrupt)
+        };
         let (mut run, mut of_earlier_run) = (within(last_work)?, 0.0);
         // Some loops count work so fast that its limit says nothing about time: the target may even be the quicker one.
         let of_reference = referred.get().into_iter().flatten().map(|(_, timed, _)| timed.cpu_seconds);
@@ -88,7 +94,13 @@ impl Ladder<'_> {
             Answer::Unsat => individual.fingerprint.is_multiple_of(UNSAT_ONE_IN),
             _ => false,
         };
-        let referred = referred.into_inner().or_else(|| wants_reference.then(|| self.refer(individual, interrupt)));
+        let mut referred = referred.into_inner();
+        let behaviour = if self.compares_work && !is_known {
+            self.compare(individual, &run, &mut referred, interrupt)?
+        } else {
+            Behaviour::default()
+        };
+        let referred = referred.or_else(|| wants_reference.then(|| self.refer(individual, interrupt)));
         let (answered_by, reference, of_references) = referred.transpose()?.unwrap_or((0, Timed::skipped(), 0.0));
         let is_given_up = run.timed.answer == Answer::Timeout && !reference.answer.is_solved();
         let Observed { coverage, trace, cpu_seconds: observed } = if is_valid(&run.timed) && !is_given_up {
@@ -101,7 +113,37 @@ impl Ladder<'_> {
         self.account.all.fetch_add((solver_seconds * 1e6) as u64, Ordering::Relaxed);
         self.account.wasted.fetch_add((wasted * 1e6) as u64, Ordering::Relaxed);
         let observation = Observation { target: run.timed, reference, coverage, trace, solver_seconds };
-        Ok(Screened::new(observation, run.work, answered_by))
+        Ok(Screened { behaviour, ..Screened::new(observation, run.work, answered_by) })
+    }
+
+    /// Counts the first reference's work beside the target's, and adds that run to what was `referred`.
+    fn compare(
+        &self,
+        individual: &Individual,
+        run: &TargetRun,
+        referred: &mut Option<Result<Referred, EvaluateError>>,
+        interrupt: &Interrupt,
+    ) -> Result<Behaviour, EvaluateError> {
+        let work = work_of(&run.counters, run.timed.cpu_seconds);
+        let is_worth = match referred {
+            Some(referred) => {
+                matches!(referred, Ok((0, timed, _)) if timed.answer.is_solved() && timed.cpu_seconds < run.timed.cpu_seconds * 0.7)
+            }
+            None => run.timed.answer.is_solved() && !is_trivial(work),
+        };
+        let Some(reference) = self.references.first().filter(|_| is_worth) else {
+            return Ok(Behaviour::new(None, &run.counters));
+        };
+        // A reference that needs much longer than the target shows no difference worth following.
+        let limit = Duration::from_secs_f64(1.5 * run.timed.cpu_seconds).max(self.rungs.first / 2);
+        let TargetRun { timed, counters, .. } =
+            target::run((reference, &individual.script), (limit, None), (None, true), interrupt)?;
+        let (both, seconds) =
+            (timed.answer.is_solved().then(|| [work, work_of(&counters, timed.cpu_seconds)]), timed.cpu_seconds);
+        if let Ok((_, _, spent)) = referred.get_or_insert(Ok((0, timed, 0.0))) {
+            *spent += seconds;
+        }
+        Ok(Behaviour::new(both, &run.counters))
     }
 
     fn refer(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Referred, EvaluateError> {

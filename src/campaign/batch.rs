@@ -125,7 +125,7 @@ impl Campaign<'_> {
     /// Takes in what came of an order. A failure of ours on one individual does not end the run, and its script is kept.
     fn take(&mut self, batch: &mut Batch, order: Order, outcome: Outcome) -> Result<(), CampaignError> {
         let individual = order.individual;
-        let Screened { observation, work, reference } = match outcome {
+        let Screened { observation, work, reference, behaviour } = match outcome {
             Ok(screened) => screened?,
             Err(message) => {
                 let text = printer::print(&individual.script, Dialect::SmtLib26, &PrintOptions::default());
@@ -136,7 +136,7 @@ impl Campaign<'_> {
         };
         let trace_lines = observation.trace.as_ref().map(|trace| trace.len());
         let evaluated = Evaluated::new(individual, observation, self.setup.config.limit);
-        self.note(batch, (evaluated, Climbed { work, reference }), trace_lines)
+        self.note(batch, (evaluated, Climbed { work, reference, behaviour }), trace_lines)
     }
 
     /// Whether the budget of solver time is used up by finished generations and this one.
@@ -153,20 +153,20 @@ impl Campaign<'_> {
         (evaluated, climbed): (Evaluated, Climbed),
         trace_lines: Option<u64>,
     ) -> Result<(), CampaignError> {
-        let known = Known { evaluated: Arc::new(evaluated), trace_lines };
+        let known = Known { evaluated: Arc::new(evaluated), trace_lines, behaviour: climbed.behaviour.clone() };
         let evaluated = &*known.evaluated;
         // What cannot be written in the target's dialect was rejected on that ground.
         let text = printer::print(&evaluated.individual.script, self.setup.dialect, &PrintOptions::default());
         let (text, charged_seconds) = (text.unwrap_or_default(), Some(self.charge(&known)));
         let place = Place { coverage_score: self.score_now(evaluated), charged_seconds, ..Place::default() };
         let row = EvaluationRow::new(evaluated, text.len() as u64, trace_lines, place);
-        let spent = self.clock.spent();
+        let (spent, answered_by) = (self.clock.spent(), climbed.reference);
         self.recorder.climbed((evaluated, climbed), &row, spent)?;
         let (limit, observed) = (self.setup.config.limit, &evaluated.observation);
         let gives_up = self.recorder.screening().unknown_counts
             && candidate(&observed.target, &observed.reference, limit) == Some(Failing::GivesUp);
         if evaluated.valid && (gives_up || known.is_slow((limit, self.state.slow_after))) {
-            self.save_candidate(&Confirmable::of(evaluated, text), climbed.reference)?;
+            self.save_candidate(&Confirmable::of(evaluated, text), answered_by)?;
             self.state.totals.candidates += 1;
             self.shown.candidates += 1;
         }

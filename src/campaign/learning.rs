@@ -6,11 +6,13 @@
 use std::collections::BTreeSet;
 
 use super::{Campaign, CampaignError, Setup, Source};
+use crate::defects::Signature;
 use crate::defects::{Examine, Operators, Store, probes, without_cause};
 use crate::known::{self, Numbers, Pattern, PatternError, neutralised};
 use crate::oracle::OracleError;
 use crate::random::{chance, rng_for};
 use crate::record::{Lesson, read_lessons};
+use crate::smtlib::parser::{ParseOptions, parse};
 use crate::smtlib::script::Script;
 
 /// How likely a known pattern is taken out of a newborn: some are left, for defects that need it beside something else.
@@ -29,6 +31,8 @@ pub(super) struct Knowledge {
     /// All patterns, those that were known beforehand first.
     pub(super) patterns: Vec<Pattern>,
     pub(super) avoided: Vec<Operators>,
+    /// The operators of each reduced script.
+    reduced: BTreeSet<Operators>,
     /// Further scripts for the next generation.
     pub(super) probes: Vec<Script>,
     /// CPU seconds of all lessons.
@@ -47,6 +51,8 @@ impl Knowledge {
         if let Some(text) = &lesson.pattern {
             self.patterns.extend(known::read(text, "known.jsonl")?);
         }
+        let reduced = lesson.core.as_ref().and_then(|text| parse(text, "", &ParseOptions::default()).ok());
+        self.reduced.extend(reduced.map(|it| Signature::of(&it).operators).filter(|it| !it.is_empty()));
         self.seconds += lesson.solver_seconds;
         Ok(())
     }
@@ -59,6 +65,12 @@ impl Knowledge {
     /// Whether a known pattern occurs in a script.
     pub(super) fn occurs_in(&self, script: &Script) -> bool {
         self.patterns.iter().any(|pattern| pattern.occurs(script))
+    }
+
+    /// Whether a script has a known pattern, or all operators of a reduced script.
+    pub(super) fn explains(&self, script: &Script) -> bool {
+        let operators = Signature::of(script).operators;
+        self.reduced.iter().any(|it| it.is_subset(&operators)) || self.occurs_in(script)
     }
 
     /// A newborn as it is bred: without what is known, nearly always; `None` if it stays as it is.
@@ -94,7 +106,7 @@ impl Campaign<'_> {
     /// Lets the next generation aim at the rewrites in which target and reference differ. The paper's variants do not.
     pub(super) fn aim(&mut self, store: &mut Store, examiner: &dyn Examine) -> Result<(), CampaignError> {
         let (setup, generation) = (self.setup, self.state.next_generation());
-        if generation > 0 && self.recorder.screening().ladder.is_some() {
+        if generation > 0 && self.state.preset.sources.iter().any(|(source, _)| source.needs_probes()) {
             let searched = self.state.totals.charged_seconds - self.state.knowledge.seconds;
             let rng = &mut rng_for(setup.config.seed ^ STREAM, generation, u32::MAX);
             match probes((store, searched), examiner, (&|rng| setup.fresh.generate(rng), rng), setup.interrupt) {
@@ -108,6 +120,7 @@ impl Campaign<'_> {
     /// Records the store's new witnesses and patterns, and the time that they took.
     pub(super) fn learn_from(&mut self, store: &Store) -> Result<(), CampaignError> {
         self.state.knowledge.avoided = store.avoided();
+        self.state.shares.credit(store.first_individuals());
         if let Some(schedule) = &mut self.state.schedule {
             schedule.causes = store.defects_by_theory();
         }

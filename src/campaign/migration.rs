@@ -9,12 +9,13 @@ mod stored;
 use std::sync::Arc;
 
 use super::population::Known;
-use super::selection::{Contender, ranked};
+use super::scheduler::ranked;
+use super::selection::Contender;
 use super::{Campaign, CampaignError, Setup, Source, breeding, restore, statistics};
+use crate::evaluate::behaviour::Behaviour;
 use crate::evaluate::individual::{Evaluated, Individual, IndividualId, Origin};
 use crate::record::format::{EvaluationRow, GenerationRow};
 use crate::record::{Checkpoint, RecordError, Recorder, RunDirectory, names, read_sound_rows, version};
-use crate::search::Objectives;
 use crate::search::nsga2::Ranked;
 use crate::smtlib::script::Script;
 use stored::Stored;
@@ -114,7 +115,10 @@ impl Campaign<'_> {
             individual.script = stored.scripts.get(&individual.fingerprint).cloned().unwrap_or_default();
             let evaluated = Evaluated::new(Arc::new(individual), recorded.observation, self.setup.config.limit);
             let evaluated = Arc::new(Evaluated { complexity: row.complexity, ..evaluated });
-            found.push((Known { evaluated, trace_lines: recorded.trace_lines }, row.clone()));
+            found.push((
+                Known { evaluated, trace_lines: recorded.trace_lines, behaviour: Behaviour::default() },
+                row.clone(),
+            ));
         }
         Ok(Some(found))
     }
@@ -154,7 +158,7 @@ impl Campaign<'_> {
     /// Who survives: those that the run left as its population, else the `size` best whose scripts are stored.
     fn survival(&self, contenders: &[Contender], stored: &Stored, size: usize) -> Vec<Ranked> {
         let point = |each: &Contender| self.state.objectives(&each.known, each.coverage_score, self.setup.config);
-        let objectives: Vec<Objectives> = contenders.iter().map(point).collect();
+        let objectives: Vec<_> = contenders.iter().map(point).collect();
         let mut ranked = ranked(&objectives, &[]);
         let may_survive = |index: &usize| {
             let individual = &contenders[*index].known.evaluated.individual;

@@ -9,7 +9,7 @@ use crate::search::Strategy;
 const TYPEFUZZ: [&dyn Mutator; 1] = [&TypeAware::new(Way::Typefuzz)];
 const OPFUZZ: [&dyn Mutator; 1] = [&TypeAware::new(Way::Opfuzz)];
 const FUZZCHICK: [&dyn Mutator; 1] = [&TypeAware::new(Way::Fuzzchick)];
-const MIXED: [&dyn Mutator; 1] = [&TypeAware::new(Way::Mixed)];
+pub(super) const MIXED: [&dyn Mutator; 1] = [&TypeAware::new(Way::Mixed)];
 
 /// The operators to draw from: those of the variant, or the type-aware ones that the user wants in their place.
 pub(super) fn of(config: &Config) -> &'static [&'static dyn Mutator] {

@@ -6,16 +6,22 @@ use std::time::Duration;
 use rustc_hash::FxHashSet;
 
 use super::Setup;
+use super::feedback::Sample;
 use super::learning::Knowledge;
+use super::preset::Preset;
 use super::schedule::Schedule;
+use super::scheduler::Point;
+use super::shares::Shares;
 use super::similarity::SimilarityCache;
 use crate::config::{Config, Screening};
 use crate::coverage::{Archive, LineCounts};
+use crate::evaluate::behaviour::Behaviour;
 use crate::evaluate::individual::{Evaluated, Individual, Observation};
 use crate::evaluate::{GLANCE, runtime};
 use crate::generator::small::Small;
 use crate::oracle::candidate::is_quick;
-use crate::search::{Measured, Objectives, Variant};
+use crate::record::format::EvaluationRow;
+use crate::search::{Measured, Variant};
 use crate::solver::answer::Answer;
 
 /// An individual whose evaluation is known.
@@ -24,6 +30,7 @@ pub(super) struct Known {
     pub(super) evaluated: Arc<Evaluated>,
     /// How long its trace was, even if the trace itself is not at hand.
     pub(super) trace_lines: Option<u64>,
+    pub(super) behaviour: Behaviour,
 }
 
 impl Known {
@@ -52,24 +59,23 @@ impl Known {
         runtime::ran_out(target, slow_after) && is_quick(reference, limit)
     }
 
-    /// Its point in objective space. One whose slowness is known counts as if it had been given up after a glance.
-    pub(super) fn objectives(
+    /// What the feedbacks see of it. One whose slowness is known counts as if it had been given up after a glance.
+    pub(super) fn measured(
         &self,
         coverage_score: f64,
         (limit, slow_after): (Duration, Duration),
         variant: Variant,
         is_known: bool,
-    ) -> Objectives {
+    ) -> Measured {
         let is_saturated = variant.saturates() && self.is_slow((limit, slow_after));
         let t_score = if is_saturated { runtime::saturated_t_score(limit) } else { self.evaluated.t_score };
         let most = if is_known { limit.as_secs_f64() * GLANCE } else { f64::INFINITY };
-        let measured = Measured {
+        Measured {
             target_seconds: self.target_seconds(limit).min(most),
             t_score: t_score.min(2.0 * most),
             coverage_score,
             complexity: self.evaluated.complexity as f64,
-        };
-        Objectives::of(&measured, variant)
+        }
     }
 }
 
@@ -83,7 +89,7 @@ pub(super) struct Member {
     pub(super) rank: usize,
     /// Crowding in that front; none in generation 0 and for searches that do without.
     pub(super) crowding: Option<f64>,
-    /// How many offspring of its cell led nowhere; 0 in searches without cells.
+    /// How many offspring of its cell led nowhere, or the age of its line of descent; 0 in searches with neither.
     pub(super) fruitless: u32,
     /// Whether it has offspring in the next generation. Not all have in the `StringFuzz` baseline, whose population is its
     /// result so far.
@@ -142,8 +148,10 @@ pub(super) struct State {
     pub(super) similarities: SimilarityCache,
     /// What is known of defects.
     pub(super) knowledge: Knowledge,
-    /// The smallest-first source and its slots in each generation, if the run has it.
-    pub(super) small: Option<(u32, Mutex<Small>)>,
+    pub(super) preset: Preset,
+    pub(super) shares: Shares,
+    /// The list of small scripts, once it was needed.
+    pub(super) small: Mutex<Option<Small>>,
     pub(super) small_skipped: usize,
     /// If the run has one, it makes all scripts.
     pub(super) schedule: Option<Schedule>,
@@ -154,7 +162,7 @@ pub(super) struct State {
 impl State {
     /// Before generation 0 of a run.
     pub(super) fn knowing(setup: &Setup<'_>, screening: &Screening) -> Self {
-        let small = |slots| (slots, Mutex::new(Small::new(setup.fragment, setup.config.seed)));
+        let preset = Preset::of(setup.config, screening);
         State {
             generation: None,
             population: Vec::new(),
@@ -165,10 +173,9 @@ impl State {
             best_mean_t_score: (f64::NEG_INFINITY, 0),
             similarities: SimilarityCache::default(),
             knowledge: Knowledge::beforehand(setup.config.known_patterns()),
-            // No run has more, and a damaged number would make a generation without end.
-            small: Some(screening.small_slots.min(setup.config.population.saturating_mul(2)))
-                .filter(|slots| *slots > 0)
-                .map(small),
+            shares: Shares::of(&preset),
+            preset,
+            small: Mutex::default(),
             small_skipped: screening.small_skipped.into(),
             schedule: screening.scheduled.then(|| Schedule::new(setup, screening.slow_after(setup.config.limit))),
             slow_after: screening.slow_after(setup.config.limit),
@@ -176,9 +183,22 @@ impl State {
     }
 
     /// Where the search sees somebody in objective space.
-    pub(super) fn objectives(&self, known: &Known, coverage_score: f64, config: &Config) -> Objectives {
+    pub(super) fn objectives(&self, known: &Known, coverage_score: f64, config: &Config) -> Point {
         let is_known = self.knowledge.occurs_in(&known.evaluated.individual.script);
-        known.objectives(coverage_score, (config.limit, self.slow_after), config.variant, is_known)
+        let measured = known.measured(coverage_score, (config.limit, self.slow_after), config.variant, is_known);
+        let sample =
+            Sample { script: &known.evaluated.individual.script, measured, work_ratio: known.behaviour.work_ratio() };
+        self.preset.feedbacks.iter().map(|feedback| feedback(&sample)).collect()
+    }
+
+    /// Tells the sources what became of one of their scripts.
+    pub(super) fn note_row(&mut self, row: &EvaluationRow) {
+        if self.preset.adapts {
+            self.shares.note(row);
+        }
+        if let Some(schedule) = &mut self.schedule {
+            schedule.note(row);
+        }
     }
 
     /// The generation to come.
@@ -237,7 +257,9 @@ mod tests {
             fingerprint: 0,
         };
         let evaluated = Arc::new(Evaluated::new(Arc::new(individual), observation, LIMIT));
-        Known { evaluated, trace_lines: None }.objectives(0.0, (LIMIT, LIMIT), variant, is_known).time()
+        Known { evaluated, trace_lines: None, behaviour: Behaviour::default() }
+            .measured(0.0, (LIMIT, LIMIT), variant, is_known)
+            .t_score
     }
 
     #[test]

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::population::{Known, Member, State, Totals};
 use super::{CampaignError, Setup, Source};
 use crate::coverage::Archive;
+use crate::evaluate::behaviour::Behaviour;
 use crate::evaluate::individual::{Evaluated, Individual};
 use crate::record::format::{CheckpointRecord, EvaluationRow, MemberRecord};
 use crate::record::{Checkpoint, Recorder, TOLD, each_row, names};
@@ -113,12 +114,12 @@ fn member(record: &MemberRecord, setup: &Setup<'_>, recorder: &mut Recorder) -> 
 /// all others that the checkpoint depends on stay what they were.
 fn known(individual: Arc<Individual>, setup: &Setup<'_>, recorder: &mut Recorder) -> Result<Known, CampaignError> {
     let limit = setup.config.limit;
-    if let Some(mut found) = recorder.log().find(individual.fingerprint)? {
+    if let Some((mut found, climbed)) = recorder.log().find_climbed(individual.fingerprint)? {
         let id = individual.id.0;
         let trace = found.trace_lines.and_then(|lines| recorder.traces().load(id, lines));
         found.observation.trace = trace.map(Arc::new);
         let evaluated = Arc::new(Evaluated::new(individual, found.observation, limit));
-        return Ok(Known { evaluated, trace_lines: found.trace_lines });
+        return Ok(Known { evaluated, trace_lines: found.trace_lines, behaviour: climbed.behaviour });
     }
     let Source::Solvers { evaluate, .. } = setup.source else {
         return Err(CampaignError::Checkpoint(format!("the evaluation of individual {} is lost", individual.id)));
@@ -129,15 +130,15 @@ fn known(individual: Arc<Individual>, setup: &Setup<'_>, recorder: &mut Recorder
     let observation = evaluate.observe(&individual, setup.interrupt)?;
     let evaluated = Evaluated::new(individual, observation, limit);
     let trace_lines = recorder.evaluation_again(&evaluated, recorder.log().spent())?;
-    Ok(Known { evaluated: Arc::new(evaluated), trace_lines })
+    Ok(Known { evaluated: Arc::new(evaluated), trace_lines, behaviour: Behaviour::default() })
 }
 
-/// The state with its schedule as the recorded generations have left it.
+/// The state with its schedule and shares as the recorded generations have left them.
 pub(super) fn with_schedule(mut state: State, recorder: &Recorder) -> Result<State, CampaignError> {
     let next = state.next_generation();
-    if let Some(schedule) = &mut state.schedule {
+    if state.schedule.is_some() || state.preset.adapts {
         for row in each_row::<EvaluationRow>(&recorder.directory().path(names::EVALUATIONS))? {
-            Some(row?).filter(|row| row.generation < next).inspect(|row| schedule.note(row));
+            Some(row?).filter(|row| row.generation < next).inspect(|row| state.note_row(row));
         }
     }
     Ok(state)

@@ -66,7 +66,7 @@ impl Campaign<'_> {
             per(totals.evaluations as f64 * 60.0, spent.wall_seconds)
         };
         Summary {
-            variant: config.variant.name().to_owned(),
+            variant: self.recorder.screening().variant_name(config).to_owned(),
             seed: config.seed,
             target: config.target.clone(),
             reference: config.reference.clone(),

@@ -34,7 +34,8 @@ pub fn hypervolume_of(members: impl Iterator<Item = (f64, u64, u64)>, limit: Dur
 pub(super) fn pareto_front(population: &[Member], limit: Duration) -> Vec<usize> {
     let objectives: Vec<Objectives> = population
         .iter()
-        .map(|member| member.known.objectives(member.coverage_score, (limit, limit), Variant::Default, false))
+        .map(|member| member.known.measured(member.coverage_score, (limit, limit), Variant::Default, false))
+        .map(|measured| Objectives::of(&measured, Variant::Default))
         .collect();
     fast_non_dominated_sort(&objectives).into_iter().next().unwrap_or_default()
 }

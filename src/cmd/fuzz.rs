@@ -86,7 +86,7 @@ pub struct FuzzArgs {
     pub stagnation: Option<u32>,
     /// How to search. diverse: each fresh script draws its own operators, most of every generation is fresh, and
     /// the best script of each set of operators survives. swarm: the same scripts, but the survival of default.
-    /// default: the paper's; with --no-learn, its algorithm [default: diverse]
+    /// work: NSGA-II on the solvers' own counts of work. paper, or default: the paper's; with --no-learn, its algorithm [default: diverse]
     #[arg(long, value_name = "VARIANT", help_heading = SEARCH)]
     pub variant: Option<Variant>,
     /// What fresh scripts are about; the logic follows from it. all shares the budget among all theories; seeds only mutates --seeds
@@ -241,7 +241,16 @@ impl FuzzArgs {
         Ok(Asked {
             settings: settings.or(unless),
             known: &self.known,
-            screening: ScreeningAsked { further_references, ladder: !added.no_ladder },
+            screening: ScreeningAsked {
+                further_references,
+                ladder: !added.no_ladder,
+                ladder_for_all: added.ladder,
+                variant: if self.variant.is_some() {
+                    added.variant
+                } else {
+                    Added::variant_of(self.config.as_deref())?
+                },
+            },
             profiles: self.profiles.as_deref(),
             jobs: self.jobs().get(),
             reserve: self.afterwards().reserve(!self.no_confirm),

@@ -300,6 +300,31 @@ impl Store {
         counts
     }
 
+    /// For each new cause that is not refuted, the individual that showed it first.
+    pub(crate) fn first_individuals(&self) -> impl Iterator<Item = u32> {
+        let standing =
+            self.grouping.causes.iter().filter(|it| it.known.is_none() && !self.entries[it.best].is_refuted());
+        standing.filter_map(|cause| {
+            cause.members().filter_map(|(id, _)| Some(self.entries[id].found.individual.as_ref()?.0)).min()
+        })
+    }
+
+    /// For each defect, the individuals of its confirmed witnesses.
+    pub(crate) fn confirmed_individuals(&self) -> Vec<Vec<u32>> {
+        let individual = |entry: &Entry| {
+            entry.found.part_of.map_or(entry, |whole| &self.entries[whole]).found.individual.as_ref().map(|it| it.0)
+        };
+        let of = |cause: &Cause| {
+            cause
+                .members()
+                .map(|(id, _)| &self.entries[id])
+                .filter(|it| it.is_confirmed())
+                .filter_map(individual)
+                .collect()
+        };
+        self.defects().map(of).collect()
+    }
+
     /// The causes that a search need not find again.
     pub(super) fn settled(&self) -> impl Iterator<Item = &Signature> {
         let often = |cause: &Cause| {

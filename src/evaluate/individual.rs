@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use super::behaviour::Behaviour;
 use super::complexity::complexity;
 use super::runtime;
 use crate::coverage::LineCounts;
@@ -123,6 +124,7 @@ pub struct Screened {
     pub work: Option<u64>,
     /// Which of the run's references the observation is of, from 0.
     pub reference: usize,
+    pub(crate) behaviour: Behaviour,
 }
 
 impl Screened {
@@ -134,13 +136,13 @@ impl Screened {
         for seconds in cpu.into_iter().chain(wall).chain([solver_seconds]) {
             *seconds = (*seconds * 1e6).round() / 1e6;
         }
-        Screened { observation, work, reference }
+        Screened { observation, work, reference, behaviour: Behaviour::default() }
     }
 }
 
 impl From<Observation> for Screened {
     fn from(observation: Observation) -> Self {
-        Screened { observation, work: None, reference: 0 }
+        Screened { observation, work: None, reference: 0, behaviour: Behaviour::default() }
     }
 }
 

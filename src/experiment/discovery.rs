@@ -28,6 +28,13 @@ struct List {
 }
 
 impl Discovery {
+    /// Of the defects that a run has confirmed itself. Each counts from the first script that became a confirmed witness.
+    pub(crate) fn of_store(root: &Path) -> Result<Self, ExperimentError> {
+        let (moments, end) = moments(&read_rows(&root.join(names::EVALUATIONS))?, &read_lessons(root)?);
+        let defects = crate::defects::Store::read(root)?.map(|store| store.confirmed_individuals()).unwrap_or_default();
+        Ok(Self::of(defects, &moments, end))
+    }
+
     /// Reads it from the directory of a run whose triage is over.
     ///
     /// # Errors

@@ -3,6 +3,7 @@
 //! Only this experiment knows the plants. It runs `fuzz` as a user would, and labels the results afterwards.
 
 mod binary;
+pub(crate) mod comparison;
 mod score;
 
 use std::collections::BTreeMap;
@@ -51,6 +52,14 @@ pub(crate) struct Scale {
     pub(crate) seed: u64,
     /// Another `mulstringfuzz` to measure, such as an earlier release.
     pub(crate) program: Option<PathBuf>,
+    /// The searches to compare, each a variant with further options of `fuzz`. The first is the baseline.
+    #[serde(default, skip_serializing)]
+    pub(crate) searches: Vec<String>,
+    /// Runs of each search on each arm.
+    #[serde(default, skip_serializing)]
+    pub(crate) repeats: Option<u32>,
+    /// With searches: nothing is planted, and the solver is compared with this one.
+    pub(crate) reference: Option<String>,
     /// All if empty.
     #[serde(default, skip_serializing)]
     pub(crate) arms: Vec<String>,

@@ -10,6 +10,8 @@ use crate::reduce::property::Meter;
 use crate::solver::answer::Answer;
 use crate::solver::installed::Solver;
 use crate::solver::process::{Interrupt, Limits};
+#[doc(hidden)]
+pub use crate::solver::statistics::statistics;
 
 /// The two limits, in milliseconds.
 pub(super) const LIMITS: [u64; 2] = [50, 200];
@@ -59,26 +61,6 @@ fn grown(early: &BTreeMap<String, u64>, late: BTreeMap<String, u64>) -> Vec<Coun
     counters.sort_by_key(|it| std::cmp::Reverse((is_of_theory(&it.name), it.values[1] - it.values[0])));
     counters.truncate(MOST_LISTED);
     counters
-}
-
-/// The whole numbers in a reply to `(get-info :all-statistics)`: Z3's `:name 7`, cvc5's `("name" 7)` and `("name" { KEY: 7 })`.
-#[doc(hidden)]
-pub fn statistics(output: &str) -> BTreeMap<String, u64> {
-    let words = output.split(|c: char| c.is_whitespace() || "(){},".contains(c)).filter(|word| !word.is_empty());
-    let (mut found, mut histogram, mut previous) = (BTreeMap::new(), "", "");
-    for word in words {
-        if word.starts_with('"') {
-            histogram = word.trim_matches('"');
-        } else if let Ok(value) = word.parse() {
-            let name = match previous.strip_suffix(':') {
-                Some(key) => Some(format!("{histogram:.200} {key}")),
-                None => previous.strip_prefix([':', '"']).map(|name| name.trim_end_matches('"').to_owned()),
-            };
-            found.extend(name.map(|name| (name, value)));
-        }
-        previous = word;
-    }
-    found
 }
 
 #[cfg(test)]

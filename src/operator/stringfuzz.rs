@@ -68,7 +68,7 @@ pub const WITH_TRANSFORMERS: [&dyn Mutator; 13] = {
         g,
         &Fuzz { re_range: false },
         &Graft { str_to_re: false },
-        &Multiply { factor: 2, most: MOST },
+        &DOUBLE,
         &Reverse,
         &Rotate,
         &Translate { integers: false, re_range: false },
@@ -95,6 +95,8 @@ pub fn transformers(options: &Options) -> [Box<dyn Mutator>; NAMES.len()] {
         Box::new(Unprintable),
     ]
 }
+
+pub(crate) const DOUBLE: Multiply = Multiply { factor: 2, most: MOST };
 
 #[cfg(test)]
 mod tests;

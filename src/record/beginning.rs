@@ -83,7 +83,7 @@ pub(crate) fn read_screening(root: &Path) -> Result<Screening, RecordError> {
     };
     let table = fs::File::open(root.join(names::EVALUATIONS)).map(BufReader::new);
     let header = table.ok().and_then(|table| table.lines().next()?.ok()).unwrap_or_default();
-    if screening.ladder.is_none() && header.ends_with(WORK_COLUMN) {
+    if screening.ladder.is_none() && header.contains(WORK_COLUMN) {
         let why = "the run has a ladder of limits, but the file is missing or lacks it; copy it from a run with the same solvers";
         return Err(RecordError::damaged(&path, why));
     }

@@ -31,7 +31,7 @@ pub(crate) fn read_sound_rows<R: Row + DeserializeOwned>(path: &Path) -> Result<
 }
 
 /// The rows of a table one after the other, for one that may be too large for memory. As [`read_rows`] otherwise.
-pub(crate) fn each_row<R: Row + DeserializeOwned>(
+pub(crate) fn each_row<R: DeserializeOwned>(
     path: &Path,
 ) -> Result<impl Iterator<Item = Result<R, RecordError>>, RecordError> {
     Ok(rows(path)?.map(move |row| row.map_err(|error| RecordError::damaged(path, error))))

@@ -6,6 +6,7 @@ mod generations;
 use std::collections::BTreeMap;
 use std::time::Instant;
 
+use super::Climbed;
 use super::beginning;
 use super::checkpoint::Checkpoint;
 use super::defects::{DefectStore, Findings, RunList, SearchRuns};
@@ -47,8 +48,8 @@ pub struct Recorder {
     scripts: ScriptLog,
     /// Where the rows of the current generation begin in `evaluations.csv`.
     generation_start: u64,
-    /// The target's counts of work in that generation, by individual.
-    work: BTreeMap<u32, u64>,
+    /// What the ladder added in that generation, by individual.
+    work: BTreeMap<u32, Climbed>,
     screening: Screening,
     /// When the last checkpoint was written.
     checkpointed: Option<Instant>,
@@ -110,7 +111,11 @@ impl Recorder {
     pub(crate) fn open(directory: RunDirectory) -> Result<Self, RecordError> {
         let observations = directory.path(names::OBSERVATIONS);
         let screening = beginning::read_screening(directory.root())?;
-        let further = if screening.ladder.is_some() { &[beginning::WORK_COLUMN][..] } else { &[] };
+        let further = match (screening.ladder, screening.compares_work) {
+            (None, _) => &[][..],
+            (_, false) => &[beginning::WORK_COLUMN],
+            (_, true) => &[beginning::WORK_COLUMN, "work_ratio", "counters"],
+        };
         let evaluations = Table::with_columns(&directory.path(names::EVALUATIONS), further)?;
         Ok(Recorder {
             screening,

@@ -64,14 +64,15 @@ impl Rungs {
         let question = Question { script: &trivial, seed: None, limit: longest, check_model: false };
         let (mut start, mut of_references) = (f64::INFINITY, f64::INFINITY);
         for _ in 0..TRIVIAL_RUNS {
-            start = start.min(target::run((solver, &trivial), (longest, None), None, interrupt)?.timed.cpu_seconds);
+            start = start
+                .min(target::run((solver, &trivial), (longest, None), (None, false), interrupt)?.timed.cpu_seconds);
             of_references = of_references.min(references.slowest(&question, interrupt).map_err(failure)?);
         }
         // Only the median counts, so a run far above a trivial one need not end.
         let patience = milliseconds(2.0 * FACTOR * start).max(SHORTEST_LAST / 2).min(longest);
         let mut runs = vec![(start, None)];
         for script in scripts {
-            let run = target::run((solver, script), (patience, None), None, interrupt)?;
+            let run = target::run((solver, script), (patience, None), (None, false), interrupt)?;
             // A script that is not run says nothing.
             runs.extend((run.timed.cpu_seconds > 0.0).then_some((run.timed.cpu_seconds, run.work)));
         }

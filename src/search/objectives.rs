@@ -42,9 +42,20 @@ impl Objectives {
 
     /// Pareto dominance: nowhere worse, somewhere better.
     pub fn dominates(self, other: Self) -> bool {
-        let pairs = || self.0.iter().zip(&other.0);
-        pairs().all(|(mine, theirs)| mine >= theirs) && pairs().any(|(mine, theirs)| mine > theirs)
+        dominates(&self, &other)
     }
+}
+
+impl AsRef<[f64]> for Objectives {
+    fn as_ref(&self) -> &[f64] {
+        &self.0
+    }
+}
+
+/// [`Objectives::dominates`] for any number of objectives.
+pub(super) fn dominates<P: AsRef<[f64]>>(one: &P, other: &P) -> bool {
+    let pairs = || one.as_ref().iter().zip(other.as_ref());
+    pairs().all(|(mine, theirs)| mine >= theirs) && pairs().any(|(mine, theirs)| mine > theirs)
 }
 
 #[cfg(test)]

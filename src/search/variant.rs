@@ -14,6 +14,7 @@ use crate::evaluate::individual::Needs;
 pub enum Variant {
     /// `MulStringFuzz`: three objectives, trace crowding.
     #[default]
+    #[serde(alias = "paper")]
     Default,
     /// The target's own time in place of the runtime difference.
     OnlyTime,
@@ -234,6 +235,7 @@ impl FromStr for Variant {
     type Err = UnknownVariant;
 
     fn from_str(name: &str) -> Result<Self, UnknownVariant> {
+        let name = if name == "paper" { Variant::Default.name() } else { name };
         Variant::ALL.into_iter().find(|variant| variant.name() == name).ok_or_else(|| UnknownVariant(name.to_owned()))
     }
 }

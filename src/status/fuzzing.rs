@@ -5,7 +5,7 @@ use std::path::Path;
 use super::{Fuzzing, Kind, Newest, Phase, Standing, newest, since, written};
 use crate::config::{Config, Settings};
 use crate::record::format::{DefectState, GenerationRow, Summary};
-use crate::record::{RecordError, names, read_defects, read_lessons, read_rows, read_summary};
+use crate::record::{RecordError, names, read_defects, read_lessons, read_rows, read_screening, read_summary};
 
 /// Over so many generations the growth of coverage is told.
 const RECENT: usize = 10;
@@ -28,7 +28,7 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
     let mut told = Fuzzing {
         target: config.target.clone(),
         reference: config.reference.clone(),
-        variant: config.variant.to_string(),
+        variant: read_screening(folder)?.variant_name(&config).to_owned(),
         seed: config.seed,
         confirmed: count(DefectState::Confirmed),
         candidates: count(DefectState::Candidate),

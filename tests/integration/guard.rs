@@ -157,7 +157,7 @@ fn a_large_query_is_cut_to_its_unsat_core_in_three_steps() {
     let queries =
         "(push 1)(assert (< (f1 0) 0))(check-sat)(pop 1)(assert (< (+ (f7 0) (f150 0) (f299 0)) 0))(check-sat)";
     let folder = Folder::new(
-        &((0..300).map(axiom).collect::<String>() + "(set-info :x (!))(set-info :status unsat)" + queries),
+        &((0..300).map(axiom).collect::<String>() + "(set-info :status unsat)" + queries),
         &["z3@5.4.2", "cvc5@1.4.2"],
     );
     folder.run("reduce a.smt2 --keep result --target z3@5.4.2 --reference cvc5@1.4.2 --max-tests 3 --out b.smt2");

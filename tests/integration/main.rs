@@ -22,6 +22,7 @@ mod fuzzsmt_experiment;
 mod fuzzsmt_real;
 mod ground_terms;
 mod guard;
+mod variants;
 mod hostile_names;
 mod hostile_solver;
 mod hunt_experiment;

@@ -9,7 +9,7 @@ use super::slurm::SlurmArgs;
 use super::{Which, default_folder, is_folder, specification};
 use crate::config::parse_duration;
 use crate::exit::Status;
-use crate::experiment::planted::{Planted, table};
+use crate::experiment::planted::{Planted, comparison, table};
 use crate::experiment::{Adjustments, ExperimentFolder, Spec};
 use crate::job::experiment::planted;
 use crate::job::experiment::run::{self as job, RunRequest};
@@ -118,13 +118,10 @@ impl RunArgs {
     fn run_planted(&self, spec: &Planted, named: &Path, interrupt: &Interrupt) -> anyhow::Result<String> {
         let Self { reference, instrumented, seeds, limit, solver_budget, repeats, profiles, .. } = self;
         let is_plain = matches!((reference, instrumented, seeds), (None, None, None))
-            && matches!(
-                (limit, solver_budget, repeats, profiles, self.engine),
-                (None, None, None, None, Engine::Local)
-            );
+            && matches!((limit, solver_budget, profiles, self.engine), (None, None, None, Engine::Local));
         anyhow::ensure!(
             is_plain,
-            "an experiment with plants takes only --scale, --out, --jobs, --arms, --target, --seed and --json"
+            "an experiment with plants takes only --scale, --out, --jobs, --arms, --target, --seed, --repeats and --json"
         );
         let mut scale = spec.scale(&self.which.scale)?.clone();
         (scale.solver, scale.seed) = (self.target.clone().unwrap_or(scale.solver), self.seed.unwrap_or(scale.seed));
@@ -132,7 +129,21 @@ impl RunArgs {
             scale.arms.clone_from(&self.arms);
         }
         let root = self.which.out.clone().unwrap_or_else(|| default_folder(named, &self.which.scale));
-        let scores = planted::run(spec, &scale, (&root, self.jobs.map_or(0, NonZeroUsize::get)), interrupt)?;
+        let place = (root.as_path(), self.jobs.map_or(0, NonZeroUsize::get));
+        scale.repeats = repeats.or(scale.repeats);
+        if !scale.searches.is_empty() {
+            let all = planted::comparison::run(spec, &scale, place, interrupt)?;
+            return Ok(if self.json {
+                serde_json::to_string_pretty(&all)? + "\n"
+            } else {
+                comparison::table(&all, scale.budget.as_secs_f64())
+            });
+        }
+        anyhow::ensure!(
+            scale.repeats.is_none() && scale.reference.is_none(),
+            "repeats and a reference need a scale with searches"
+        );
+        let scores = planted::run(spec, &scale, place, interrupt)?;
         Ok(if self.json { serde_json::to_string_pretty(&scores)? + "\n" } else { table(&scores) })
     }
 

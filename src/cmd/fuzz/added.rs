@@ -4,10 +4,13 @@ use std::path::Path;
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
 
+use crate::campaign::preset::{NAMED, Named, named};
 use crate::config::Settings;
 use crate::oracle::model_search;
 use crate::record::{names, read_screening};
+use crate::search::Variant;
 
+const LADDER: &str = "ladder";
 const NO_LADDER: &str = "no-ladder";
 
 /// What they say.
@@ -16,13 +19,22 @@ pub(crate) struct Added {
     /// Each `--reference`.
     references: Vec<String>,
     pub(super) no_ladder: bool,
+    pub(super) ladder: bool,
+    /// The `--variant`, if the released type has no name for it.
+    pub(super) variant: Option<&'static Named>,
 }
 
 impl Added {
     /// Adds them to the subcommand.
     pub(crate) fn augment(fuzz: Command) -> Command {
         let no_ladder = Arg::new(NO_LADDER).long(NO_LADDER).action(ArgAction::SetTrue).help_heading(super::MEASURING);
-        fuzz.mut_args(|arg| if arg.get_id() == "reference" { arg.action(ArgAction::Append) } else { arg }).arg(
+        let ladder = no_ladder.clone().id(LADDER).long(LADDER).conflicts_with(NO_LADDER);
+        let fuzz = fuzz.mut_args(|arg| match arg.get_id().as_str() {
+            "reference" => arg.action(ArgAction::Append),
+            "variant" => arg.value_parser(released_variant),
+            _ => arg,
+        });
+        fuzz.arg(ladder.help("Give a variant of the paper the fork servers and short limits of the default search")).arg(
             no_ladder.help(
                 "Run both solvers as new processes on every script, and the target to the whole --limit; no small scripts. Otherwise the \
              default search runs it briefly, and to an eighth of the limit only if a reference answers",
@@ -32,7 +44,14 @@ impl Added {
 
     pub(crate) fn of(fuzz: &ArgMatches) -> Self {
         let references = fuzz.get_many("reference").into_iter().flatten().cloned().collect();
-        Added { references, no_ladder: fuzz.get_flag(NO_LADDER) }
+        let variant = fuzz.get_raw("variant").into_iter().flatten().find_map(|name| named(name.to_str()?));
+        Added { references, variant, ladder: fuzz.get_flag(LADDER), no_ladder: fuzz.get_flag(NO_LADDER) }
+    }
+
+    /// The variant of the run whose `config.toml` this is, if that file cannot name it.
+    pub(super) fn variant_of(config: Option<&Path>) -> anyhow::Result<Option<&'static Named>> {
+        let run = config.filter(|file| file.ends_with(names::CONFIG)).and_then(Path::parent);
+        Ok(run.map(read_screening).transpose()?.and_then(|it| named(&it.variant?)))
     }
 
     /// The first solver among the references, and the others. Without any, a run's `config.toml` brings its further ones.
@@ -49,4 +68,12 @@ impl Added {
         let first = all.iter().position(|name| name != model_search::NAME).map(|place| all.remove(place));
         Ok((first, all))
     }
+}
+
+/// The variant of this name, or the one that it builds on.
+fn released_variant(name: &str) -> Result<Variant, String> {
+    if named(name).is_some() {
+        return Ok(Variant::Diverse);
+    }
+    name.parse().map_err(|error| NAMED.iter().fold(format!("{error}, paper"), |text, it| text + ", " + it.name))
 }

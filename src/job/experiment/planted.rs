@@ -1,5 +1,7 @@
 //! Runs an experiment with plants: one `fuzz` for each arm, and then the true cause of each script that it reports.
 
+pub(crate) mod comparison;
+
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
@@ -55,12 +57,7 @@ pub(crate) fn run(
     interrupt: &Interrupt,
 ) -> anyhow::Result<Vec<Score>> {
     let mut arms = spec.arms(&scale.arms)?;
-    let original = provided(&scale.solver.parse()?, &known_profiles(None, &Cache::locate()?)?, interrupt)?;
-    let directory = RunDirectory::claim(&absolute(root))?;
-    let is_same =
-        read_json::<Scale>(&directory.path(BEGUN))?.is_none_or(|it| Scale { arms: scale.arms.clone(), ..it } == *scale);
-    ensure!(is_same, "{} was begun with another solver, budget, seed or program: choose a new --out", root.display());
-    directory.write(BEGUN, &serde_json::to_vec_pretty(scale)?)?;
+    let (original, directory) = begin(scale, root, interrupt)?;
     let experiment = Experiment { scale, original: &original, root: directory.root(), interrupt };
     arms.retain(|arm| !experiment.root.join(&arm.name).join(ENDED).is_file());
     // All copies come first: the kernel does not start a file that a child of ours has inherited open for writing.
@@ -78,6 +75,17 @@ pub(crate) fn run(
     }
     directory.write("planted.md", format!("### {}\n\n{}", spec.title, table(&scores)).as_bytes())?;
     Ok(scores)
+}
+
+fn begin(scale: &Scale, root: &Path, interrupt: &Interrupt) -> anyhow::Result<(Solver, RunDirectory)> {
+    let original = provided(&scale.solver.parse()?, &known_profiles(None, &Cache::locate()?)?, interrupt)?;
+    let directory = RunDirectory::claim(&absolute(root))?;
+    let is_same = read_json::<Scale>(&directory.path(BEGUN))?.is_none_or(|it| {
+        Scale { arms: scale.arms.clone(), searches: scale.searches.clone(), repeats: scale.repeats, ..it } == *scale
+    });
+    ensure!(is_same, "{} was begun with another solver, budget, seed or program: choose a new --out", root.display());
+    directory.write(BEGUN, &serde_json::to_vec_pretty(scale)?)?;
+    Ok((original, directory))
 }
 
 struct Experiment<'a> {
@@ -119,31 +127,46 @@ impl Experiment<'_> {
     }
 
     fn fuzz(&self, arm: &Arm) -> anyhow::Result<()> {
-        let (Scale { solver, budget, seed, program, .. }, folder) = (self.scale, self.root.join(&arm.name));
-        progress!("{}: fuzzing for {}", arm.name, format_duration(*budget));
+        let (folder, budget) = (self.root.join(&arm.name), format_duration(self.scale.budget));
+        progress!("{}: fuzzing for {budget}", arm.name);
+        let (run, times) = self.run_fuzz(arm, (self.scale.seed, &["--budget", &budget]), &folder.join(RUN), false)?;
+        write_atomically(&folder.join(TIMES), &serde_json::to_vec_pretty(&times)?)?;
+        Ok(write_atomically(&folder.join(ENDED), (run.stderr_text() + &run.stdout_text()).as_bytes())?)
+    }
+
+    /// Runs `fuzz` with this seed and these options; only until its first defect if `wants_one`.
+    fn run_fuzz(
+        &self,
+        arm: &Arm,
+        (seed, options): (u64, &[&str]),
+        out: &Path,
+        wants_one: bool,
+    ) -> anyhow::Result<(process::Run, Times)> {
+        let Scale { solver, reference, program, .. } = self.scale;
+        let copy = quote(&self.root.join(&arm.name).join(COPY).to_string_lossy());
+        let (target, reference) = reference.as_ref().map_or((&copy, solver), |reference| (solver, reference));
         let command = Command::new(program.clone().map_or_else(std::env::current_exe, Ok)?)
-            .args([
-                "fuzz",
-                "--target",
-                &quote(&folder.join(COPY).to_string_lossy()),
-                "--reference",
-                solver,
-                "--jobs",
-                "1",
-            ])
-            .args(["--generator", &arm.plants[0].generator, "--seed", &seed.to_string()])
-            .args(["--budget", &format_duration(*budget), "--out"])
-            .arg(folder.join(RUN));
-        let (run, times) = watched(&folder.join(RUN).join(names::DEFECTS), || {
-            process::run(command, &Limits::wall(f64::INFINITY), self.interrupt)
+            .args(["fuzz", "--target", target, "--reference", reference, "--jobs", "1", "--seed", &seed.to_string()])
+            .args(arm.plants.iter().take(1).flat_map(|plant| ["--generator", &plant.generator]))
+            .args(options.iter().copied())
+            .arg("--out")
+            .arg(out);
+        let (run, times) = self.interrupt.until(None, |halt| {
+            watched(&out.join(names::DEFECTS), wants_one.then_some(halt), || {
+                process::run(command, &Limits::wall(f64::INFINITY), halt)
+            })
         });
         let run = run?;
         if self.interrupt.is_set() {
             return Err(OracleError::Interrupted.into());
         }
-        ensure!(run.succeeded(), "{}: {}", arm.name, run.stderr_text().lines().last().unwrap_or_default());
-        write_atomically(&folder.join(TIMES), &serde_json::to_vec_pretty(&times)?)?;
-        Ok(write_atomically(&folder.join(ENDED), (run.stderr_text() + &run.stdout_text()).as_bytes())?)
+        ensure!(
+            run.succeeded() || (wants_one && !times.is_empty()),
+            "{}: {}",
+            arm.name,
+            run.stderr_text().lines().rfind(|line| line.starts_with("error")).unwrap_or("fuzz was killed")
+        );
+        Ok((run, times))
     }
 
     fn labels(&self, arm: &Arm) -> anyhow::Result<Vec<Labelled>> {
@@ -180,7 +203,8 @@ impl Experiment<'_> {
 type Times = BTreeMap<String, f64>;
 
 /// Does the work, and notes when each entry of the folder appears. Dates of files would not do: a run writes its reports again.
-fn watched<T: Send>(folder: &Path, work: impl FnOnce() -> T + Send) -> (T, Times) {
+/// `halt` is set after the first entry.
+fn watched<T: Send>(folder: &Path, halt: Option<&Interrupt>, work: impl FnOnce() -> T + Send) -> (T, Times) {
     std::thread::scope(|scope| {
         let (worker, begun, mut times) = (scope.spawn(work), Instant::now(), Times::new());
         loop {
@@ -192,6 +216,7 @@ fn watched<T: Send>(folder: &Path, work: impl FnOnce() -> T + Send) -> (T, Times
                 return (worker.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)), times);
             }
             std::thread::sleep(POLL);
+            halt.filter(|_| !times.is_empty()).inspect(|halt| halt.set());
         }
     })
 }

@@ -32,6 +32,7 @@ pub(super) struct Bench {
     /// The ladder's limits, if the run has one.
     rungs: Option<Rungs>,
     unknown_counts: bool,
+    compares_work: bool,
     account: Account,
 }
 
@@ -57,6 +58,7 @@ impl Bench {
             session: Session::new(solvers, limits, config.known_patterns(), jobs).context("cannot start threads")?,
             rungs: None,
             unknown_counts: false,
+            compares_work: false,
             account: Account::default(),
             evaluator: Evaluator {
                 target,
@@ -89,13 +91,13 @@ impl Bench {
 
     /// Lets it evaluate by a ladder with these limits, if there are any.
     pub(super) fn with_ladder(self, screening: &Screening, interrupt: &Interrupt) -> Self {
-        let Screening { ladder: rungs, unknown_counts, .. } = *screening;
+        let Screening { ladder: rungs, unknown_counts, compares_work, .. } = *screening;
         if rungs.is_some() {
             // Now, so that the user learns at the start which solver gets no fork server.
             self.session.target.screening(interrupt);
             self.session.references.screening(interrupt);
         }
-        Bench { rungs, unknown_counts, ..self }
+        Bench { rungs, unknown_counts, compares_work, ..self }
     }
 
     /// These solvers as the source of a campaign's evaluations.
@@ -123,6 +125,7 @@ impl Evaluate for Bench {
             references,
             rungs,
             unknown_counts: self.unknown_counts,
+            compares_work: self.compares_work,
             account: &self.account,
             observe: &self.evaluator.observe,
         }

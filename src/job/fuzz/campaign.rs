@@ -57,6 +57,7 @@ pub(crate) fn cause(error: CampaignError) -> anyhow::Error {
 /// What a campaign of either kind works with.
 struct Ground<'a> {
     config: &'a Config,
+    screening: &'a Screening,
     lines: &'a LineTable,
     seeds: &'a [(String, Script)],
     jobs: usize,
@@ -77,7 +78,8 @@ impl Ground<'_> {
             self.config.variant.uses_swarm().then(|| swarm(&self.config.generator, &fragment, self.config.seed));
         let fresh: &dyn Generator = swarm.as_deref().unwrap_or(grammar.as_ref());
         let pool = rayon::ThreadPoolBuilder::new().num_threads(self.jobs).build().context("cannot start threads")?;
-        let Config { target, reference, variant, seed, .. } = self.config;
+        let Config { target, reference, seed, .. } = self.config;
+        let variant = self.screening.variant_name(self.config);
         self.console.title(&format!("{target} against {reference}, {variant}, seed {seed}"));
         work(Setup {
             config: self.config,
@@ -137,7 +139,10 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
         has_ladder && (config.generator == graded::SEEDS || !graded::families(&config.generator).is_empty());
     let small_slots = if has_ladder && !scheduled { bench.small_slots(config.population) } else { 0 };
     let unknown_counts = has_ladder && store.setting().has_versions;
+    let ranks_by_difference = has_ladder && config.variant.needs().reference && !config.variant.is_frugal();
     let screening = Screening {
+        variant: screening.variant.map(|it| it.name.to_owned()),
+        compares_work: screening.variant.map_or(ranks_by_difference, |it| it.compares_work),
         further_references,
         small_slots,
         small_skipped: earlier.small_scripts,
@@ -159,7 +164,16 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     if !known.is_empty() {
         console.say(&format!("known, and not reported: {}", known.join("; ")));
     }
-    let ground = Ground { config: &config, lines: &lines, seeds: &seeds, jobs, reserve, interrupt, console };
+    let ground = Ground {
+        config: &config,
+        screening: &screening,
+        lines: &lines,
+        seeds: &seeds,
+        jobs,
+        reserve,
+        interrupt,
+        console,
+    };
     ground.setup(bench.source(), |setup| {
         let texts = seeds::texts(&seeds);
         let recorder = Recorder::create(directory, &config, &environment, &lines, &texts)?;
@@ -200,7 +214,16 @@ pub(crate) fn resume(
     );
     Journal::open(&directory)?;
     let bench = Bench::new(roles, &config, jobs)?.with_ladder(&as_begun, interrupt);
-    let ground = Ground { config: &config, lines: &lines, seeds: &seeds, jobs, reserve, interrupt, console };
+    let ground = Ground {
+        config: &config,
+        screening: &as_begun,
+        lines: &lines,
+        seeds: &seeds,
+        jobs,
+        reserve,
+        interrupt,
+        console,
+    };
     ground.setup(bench.source(), |setup| {
         let directory =
             if version::lacks_scripts(root)? { migrate(setup, directory).map_err(cause)? } else { directory };
@@ -245,8 +268,16 @@ pub(crate) fn replay(
     }
     environment.command = std::env::args().collect();
     environment.jobs = jobs;
-    let ground =
-        Ground { config: &config, lines: &lines, seeds: &seeds, jobs, reserve: Reserve::default(), interrupt, console };
+    let ground = Ground {
+        config: &config,
+        screening: &screening,
+        lines: &lines,
+        seeds: &seeds,
+        jobs,
+        reserve: Reserve::default(),
+        interrupt,
+        console,
+    };
     ground.setup(Source::Replay(&log), |setup| {
         let recorder = Recorder::create(directory, &config, &environment, &lines, &texts)?;
         if version::is_migrated(root) {

@@ -2,6 +2,7 @@
 
 use anyhow::ensure;
 
+use crate::campaign::preset::Named;
 use crate::config::{Config, ConfigError, Screening, is_another};
 use crate::generator::{self, graded};
 use crate::oracle::model_search;
@@ -14,6 +15,9 @@ pub(crate) struct ScreeningAsked {
     pub(crate) further_references: Vec<String>,
     /// Whether the default search uses the ladder of limits and the smallest-first source.
     pub(crate) ladder: bool,
+    /// Whether the other variants use the ladder too.
+    pub(crate) ladder_for_all: bool,
+    pub(crate) variant: Option<&'static Named>,
 }
 
 impl ScreeningAsked {
@@ -22,7 +26,15 @@ impl ScreeningAsked {
     /// # Errors
     /// References that it could not use.
     pub(super) fn has_ladder(&self, config: &Config) -> anyhow::Result<bool> {
-        let has_ladder = self.ladder && config.variant == Variant::Diverse;
+        let has_ladder = self.ladder_for_all || (self.ladder && config.variant == Variant::Diverse);
+        if let Some(Named { name, .. }) = self.variant {
+            ensure!(has_ladder, "--variant {name} needs the ladder of limits: leave out --no-ladder");
+            ensure!(
+                graded::families(&config.generator).is_empty() && config.generator != graded::SEEDS,
+                "--generator {} makes all scripts itself: leave out --variant {name}",
+                config.generator
+            );
+        }
         ensure!(
             config.reference != model_search::NAME,
             "{} cannot say unsat, so it needs a solver beside it: add --reference SOLVER",
@@ -49,6 +61,10 @@ impl ScreeningAsked {
         match () {
             () if !asked.is_empty() && differ => Err(ConfigError::FixedOnResume { key: "reference" }),
             () if !self.ladder && run.ladder.is_some() => Err(ConfigError::FixedOnResume { key: "no-ladder" }),
+            () if self.ladder_for_all && run.ladder.is_none() => Err(ConfigError::FixedOnResume { key: "ladder" }),
+            () if self.variant.is_some_and(|it| run.variant.as_deref() != Some(it.name)) => {
+                Err(ConfigError::FixedOnResume { key: "variant" })
+            }
             () => Ok(()),
         }
     }

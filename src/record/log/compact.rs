@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::evaluate::behaviour::Behaviour;
 use crate::evaluate::individual::Timed;
 use crate::record::format::{FrameHead, ObservationHead, Spent};
 use crate::solver::answer::Answer;
@@ -10,12 +11,15 @@ use crate::solver::answer::Answer;
 const MARK: u8 = 1;
 
 /// What the ladder adds to an observation.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Climbed {
     /// The target's count of work.
     pub(crate) work: Option<u64>,
     /// Which reference the observation is of.
     pub(crate) reference: usize,
+    /// It follows the head, unless it is empty.
+    #[serde(skip)]
+    pub(crate) behaviour: Behaviour,
 }
 
 /// The order of fields and variants in this file is the format.
@@ -106,7 +110,8 @@ pub(super) fn encode(
         trace_lines: observation.trace_lines,
         climbed,
     };
-    postcard::to_extend(&head, vec![MARK])
+    let (bytes, behaviour) = (postcard::to_extend(&head, vec![MARK])?, &head.climbed.behaviour);
+    if *behaviour == Behaviour::default() { Ok(bytes) } else { postcard::to_extend(behaviour, bytes) }
 }
 
 /// Reads a head of either kind.
@@ -114,7 +119,10 @@ pub(super) fn decode(bytes: &[u8]) -> Result<(FrameHead, Climbed), String> {
     let [MARK, bytes @ ..] = bytes else {
         return serde_json::from_slice(bytes).map(|head| (head, Climbed::default())).map_err(|error| error.to_string());
     };
-    let head: Head = postcard::from_bytes(bytes).map_err(|error| error.to_string())?;
+    let (mut head, rest) = postcard::take_from_bytes::<Head>(bytes).map_err(|error| error.to_string())?;
+    if !rest.is_empty() {
+        head.climbed.behaviour = postcard::from_bytes(rest).map_err(|error| error.to_string())?;
+    }
     let [wall_seconds, core_seconds, solver_seconds, confirm_seconds] = head.spent.map(|it| it as f64 / 1e3);
     let observation = Box::new(ObservationHead {
         id: head.id,
@@ -151,8 +159,9 @@ mod tests {
                 has_coverage: false,
                 trace_lines: None,
             };
-            let (climbed, spent) = (Climbed { work, reference: 2 }, Spent { core_seconds: 1.5, ..Spent::default() });
-            let bytes = encode((observation.clone(), fingerprint), climbed, spent).expect("a head");
+            let behaviour = work.map(|work| Behaviour { work: Some([work, 3]), features: vec![1, 300] }).unwrap_or_default();
+            let (climbed, spent) = (Climbed { work, reference: 2, behaviour }, Spent { core_seconds: 1.5, ..Spent::default() });
+            let bytes = encode((observation.clone(), fingerprint), climbed.clone(), spent).expect("a head");
             prop_assert_eq!(decode(&bytes), Ok((FrameHead::Observation { spent, observation: Box::new(observation) }, climbed)));
         }
 

@@ -32,8 +32,8 @@ impl Recorder {
             // Before the log knows of the evaluation: what the log knows must have its trace.
             self.traces.save(individual.id.0, trace)?;
         }
+        self.work.insert(row.id, climbed.clone());
         self.log.append_evaluation(evaluated, (row.trace_lines, self.screening.ladder.map(|_| climbed)), spent)?;
-        self.work.extend(climbed.work.map(|work| (row.id, work)));
         self.write_rows(self.evaluations.position(), std::slice::from_ref(row))
     }
 
@@ -42,8 +42,15 @@ impl Recorder {
         if self.screening.ladder.is_none() {
             return self.evaluations.replace_from(position, rows);
         }
-        let rows: Vec<_> = rows.iter().map(|row| (row, self.work.get(&row.id))).collect();
-        self.evaluations.replace_from(position, &rows)
+        let none = Climbed::default();
+        let rows = rows.iter().map(|row| (row, self.work.get(&row.id).unwrap_or(&none)));
+        if !self.screening.compares_work {
+            return self.evaluations.replace_from(position, &rows.map(|(row, it)| (row, it.work)).collect::<Vec<_>>());
+        }
+        let rows = rows.map(|(row, Climbed { work, behaviour, .. })| {
+            (row, work, behaviour.work.map(|_| behaviour.work_ratio() as f32), behaviour.features.len())
+        });
+        self.evaluations.replace_from(position, &rows.collect::<Vec<_>>())
     }
 
     /// The fingerprints of all individuals with numbers below `id`, in no particular order: those whose evaluations the

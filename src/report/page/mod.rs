@@ -158,30 +158,27 @@ fn write_figures(out: &mut String, figures: &[Figure]) {
     out.push_str("<div class=\"figures\">\n");
     for figure in figures {
         let name = figure.name;
-        let width = figure.drawing.as_ref().map_or(0.0, |canvas| canvas.width);
-        let class = match width {
-            0.0 | 600.0.. => "wide-figure",
+        let Ok(canvas) = &figure.drawing else { continue };
+        let class = match canvas.width {
+            600.0.. => "wide-figure",
             500.0..600.0 => "half-figure",
             _ => "third-figure",
         };
         let _ = writeln!(out, "<figure id=\"{name}\" class=\"{class}\"><h3>{}</h3>", figure.title);
-        match &figure.drawing {
-            Ok(canvas) => {
-                out.push_str(&svg::write(canvas, name, figure.title, &figure.caption, Styles::OfThePage));
-                let _ = writeln!(
-                    out,
-                    "<figcaption>{} <span class=\"files\"><a href=\"plots/{name}.svg\">SVG</a> \
+
+        out.push_str(&svg::write(canvas, name, figure.title, &figure.caption, Styles::OfThePage));
+        let _ = writeln!(
+            out,
+            "<figcaption>{} <span class=\"files\"><a href=\"plots/{name}.svg\">SVG</a> \
                      <a href=\"plots/{name}.png\">PNG</a> <a href=\"plots/{name}.csv\">CSV</a></span></figcaption>",
-                    escape(&figure.caption)
-                );
-            }
-            Err(reason) => {
-                let _ = writeln!(out, "<p class=\"missing\">{}</p>", escape(reason));
-            }
-        }
+            escape(&figure.caption)
+        );
         out.push_str("</figure>\n");
     }
     out.push_str("</div>\n");
+    for reason in figures.iter().filter_map(|it| it.drawing.as_ref().err()).collect::<std::collections::BTreeSet<_>>() {
+        let _ = writeln!(out, "<p class=\"quiet\">{}</p>", escape(reason));
+    }
 }
 
 fn write_contradictions(out: &mut String, study: &Study) {
@@ -253,7 +250,7 @@ fn run_cells(run: &Run) -> Vec<Cell> {
     let evaluations = run.sums.count;
     vec![
         Cell::text(&run.label),
-        Cell::text(run.config.variant.name()),
+        Cell::text(run.variant()),
         Cell::number(&run.config.seed.to_string(), run.config.seed as f64),
         Cell::text(summary.map_or("not finished", |summary| summary.stop_reason.as_str())),
         Cell::count(evaluations as u64),

@@ -38,7 +38,7 @@ pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
             out,
             "<details class=\"fold\"><summary><b>{}</b>: {}, seed {}, stopped by: {}</summary>",
             escape(&run.label),
-            run.config.variant.name(),
+            run.variant(),
             run.config.seed,
             escape(state)
         );

@@ -153,7 +153,7 @@ fn facts(study: &Study) -> Vec<(&'static str, Vec<String>)> {
         ("target", solver("target", |run| run.config.target.clone())),
         ("reference", references),
         ("instrumented", solver("instrumented", |run| run.config.instrumented.clone().unwrap_or("none".into()))),
-        ("variants", study.distinct(|run| run.config.variant.name().to_owned())),
+        ("variants", study.distinct(|run| run.variant().to_owned())),
         ("search limit", study.distinct(limits)),
         ("machine", study.distinct(machine)),
         (

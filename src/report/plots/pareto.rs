@@ -15,31 +15,69 @@ struct Point {
     run: String,
     id: u32,
     on_front: bool,
-    /// t-score, seconds; lines covered; complexity.
+    /// As the axes name them.
     objectives: [f64; 3],
     result: String,
+    axes: Axes,
+    t_score: f64,
+    lines: Option<u64>,
 }
 
-const TITLES: [&str; 3] = ["t-score [s]", "lines covered [lines]", "complexity [nodes and assertions]"];
+/// Which objectives all runs have measured, beside complexity.
+#[derive(Clone, Copy, PartialEq)]
+enum Axes {
+    TimeAndLines,
+    WorkAndCounters,
+    Time,
+}
+
+impl Axes {
+    fn of(study: &Study) -> Self {
+        let mut begun = study.runs().filter(|run| !run.members.is_empty());
+        if begun.all(|run| run.evaluations.iter().any(|row| row.lines_covered.is_some())) {
+            Axes::TimeAndLines
+        } else if study.runs().all(|run| !run.work.is_empty()) {
+            Axes::WorkAndCounters
+        } else {
+            Axes::Time
+        }
+    }
+
+    /// The name and unit of each.
+    fn names(self) -> [(&'static str, &'static str); 3] {
+        let complexity = ("complexity", "nodes and assertions");
+        match self {
+            Axes::WorkAndCounters => [("work ratio", "target / reference"), ("counters reached", "count"), complexity],
+            _ => [("t-score", "s"), ("lines covered", "lines"), complexity],
+        }
+    }
+}
 
 /// The four figures.
 pub(super) fn figures(study: &Study) -> Vec<Figure> {
     let points = points(study);
-    let lack = lack(study, &points);
-    let drawn = |draw: &dyn Fn() -> Drawing| lack.clone().map_or_else(|| Ok(draw()), Err);
     let data = data(study, &points);
     let figure = |name, title, caption: String, axes: Option<(usize, usize)>| Figure {
         name,
         title,
         caption: if axes.is_none() { format!("{caption} {}", source(study)) } else { caption },
-        drawing: drawn(&|| match axes {
-            None => in_space(study, &points),
-            Some(axes) => projection(study, &points, axes),
-        }),
+        drawing: match (points.first().map(|it| it.axes), axes) {
+            (None, _) => {
+                Err("No population is complete yet: a run writes its first one at the end of generation 0.".into())
+            }
+            (Some(Axes::Time), None | Some((1, _) | (_, 1))) => {
+                Err("Not every run measured coverage, so the front has two objectives.".into())
+            }
+            (_, None) => Ok(in_space(study, &points)),
+            (_, Some(axes)) => Ok(projection(study, &points, axes)),
+        },
         data: data.clone(),
     };
     let rest = if study.compares() { "" } else { " Small dots are the rest of the population." };
     let flat = |what: &str| {
+        if Axes::of(study) == Axes::Time {
+            return format!("{what}{rest} t-score: Eq. 1; complexity: Eq. 2 without its sign.");
+        }
         format!(
             "{what} Members of the front may look dominated here, where the third objective is not shown.{rest} Quantities as above."
         )
@@ -81,6 +119,10 @@ pub(super) fn figures(study: &Study) -> Vec<Figure> {
 }
 
 fn source(study: &Study) -> String {
+    if Axes::of(study) == Axes::WorkAndCounters {
+        let meaning = "Work is a solver's own count; counters reached: the target's statistics that are not zero";
+        return format!("{meaning}; complexity: Eq. 2 without its sign. Fronts of {}.", pooled(study));
+    }
     format!(
         "t-score: Eq. 1 at the search limit; lines: lines of the target that ran at least once (comparable between runs, \
          as the coverage score is not); complexity: Eq. 2 without its sign. Fronts of {}.",
@@ -88,23 +130,11 @@ fn source(study: &Study) -> String {
     )
 }
 
-fn lack(study: &Study, points: &[Point]) -> Option<String> {
-    if !points.is_empty() {
-        return None;
-    }
-    let counted = study.runs().flat_map(|run| &run.evaluations).any(|row| row.lines_covered.is_some());
-    Some(if counted {
-        "No population is complete yet: a run writes its first one at the end of generation 0.".into()
-    } else {
-        "No lines were counted in these runs (no instrumented target), so there is no front in three objectives.".into()
-    })
-}
-
 fn points(study: &Study) -> Vec<Point> {
-    let mut points = Vec::new();
+    let (mut points, axes) = (Vec::new(), Axes::of(study));
     for (arm, runs) in study.arms.iter().enumerate() {
         for run in &runs.runs {
-            let members: Vec<Point> = run.members.iter().filter_map(|id| member(arm, run, *id)).collect();
+            let members: Vec<Point> = run.members.iter().filter_map(|id| member(arm, run, *id, axes)).collect();
             let front = front(run, &members);
             let kept = members.into_iter().zip(front).map(|(member, on_front)| Point { on_front, ..member });
             points.extend(kept.filter(|member| member.on_front || !study.compares()));
@@ -113,14 +143,29 @@ fn points(study: &Study) -> Vec<Point> {
     points
 }
 
-fn member(arm: usize, run: &Run, id: u32) -> Option<Point> {
+fn member(arm: usize, run: &Run, id: u32, axes: Axes) -> Option<Point> {
     let row = run.evaluation(id)?;
-    let objectives = [row.t_score, row.lines_covered? as f64, row.complexity as f64];
+    let [time, coverage] = match axes {
+        Axes::TimeAndLines => [row.t_score, row.lines_covered? as f64],
+        Axes::WorkAndCounters => *run.work.get(&id)?,
+        Axes::Time => [row.t_score, 0.0],
+    };
+    let objectives = [time, coverage, row.complexity as f64];
     let result = row.target_result.clone();
-    Some(Point { arm, run: run.label.clone(), id, on_front: false, objectives, result })
+    Some(Point {
+        arm,
+        run: run.label.clone(),
+        id,
+        on_front: false,
+        objectives,
+        result,
+        axes,
+        t_score: row.t_score,
+        lines: row.lines_covered,
+    })
 }
 
-/// Which members are on the front: as `front.csv` says, or, in a run that is not finished, those that no other
+/// Which members are on the front: as `front.csv` says, or, in a run that is not finished or counts no lines, those that no other
 /// dominates in the three objectives that are drawn.
 fn front(run: &Run, members: &[Point]) -> Vec<bool> {
     let recorded = |member: &Point| run.front.iter().any(|row| row.id == member.id);
@@ -128,7 +173,16 @@ fn front(run: &Run, members: &[Point]) -> Vec<bool> {
         one[0] >= other[0] && one[1] >= other[1] && one[2] <= other[2] && one != other
     };
     let dominated = |member: &Point| members.iter().any(|other| dominates(&other.objectives, &member.objectives));
-    members.iter().map(|member| if run.front.is_empty() { !dominated(member) } else { recorded(member) }).collect()
+    members
+        .iter()
+        .map(|member| {
+            if run.front.is_empty() || member.axes != Axes::TimeAndLines {
+                !dominated(member)
+            } else {
+                recorded(member)
+            }
+        })
+        .collect()
 }
 
 fn extent(points: &[Point], objective: usize) -> (f64, f64) {
@@ -137,28 +191,18 @@ fn extent(points: &[Point], objective: usize) -> (f64, f64) {
 }
 
 fn ranges(points: &[Point]) -> String {
-    let [time, lines, complexity] = [0, 1, 2].map(|objective| extent(points, objective));
-    format!(
-        "t-score {} s to {} s, lines {} to {}, complexity {} (worst) to {} (best)",
-        short(time.0),
-        short(time.1),
-        short(lines.0),
-        short(lines.1),
-        short(complexity.1),
-        short(complexity.0)
-    )
+    let range = |(objective, (name, _))| {
+        let (low, high) = extent(points, objective);
+        format!("{name} {} to {}", short(low), short(high))
+    };
+    points.iter().take(1).flat_map(|it| it.axes.names()).enumerate().map(range).collect::<Vec<_>>().join(", ")
 }
 
 fn tooltip(point: &Point) -> String {
-    let [time, lines, complexity] = point.objectives;
-    format!(
-        "{}, individual {}: t-score {} s ({}), {} lines, complexity {complexity}",
-        point.run,
-        point.id,
-        short(time),
-        point.result,
-        short(lines)
-    )
+    let each = (0..3).filter(|&it| it != 1 || point.axes != Axes::Time);
+    let values: Vec<String> =
+        each.map(|it| format!("{} {}", point.axes.names()[it].0, short(point.objectives[it]))).collect();
+    format!("{}, individual {} ({}): {}", point.run, point.id, point.result, values.join(", "))
 }
 
 fn legend(study: &Study, with_rest: bool) -> Vec<Entry> {
@@ -185,13 +229,15 @@ fn in_space(study: &Study, points: &[Point]) -> Drawing {
         ink: Ink::Series(point.arm),
         title: tooltip(point),
     });
-    let titles = ["simplicity [1 = least complex]", "lines covered [normalised]", "t-score [normalised]"];
+    let [time, coverage, _] = points[0].axes.names().map(|(name, _)| format!("{name} [normalised]"));
+    let titles = ["simplicity [1 = least complex]", &coverage, &time];
     space::draw((WIDE.0, 500.0), titles, placed.collect(), &legend(study, false))
 }
 
 fn projection(study: &Study, points: &[Point], (x, y): (usize, usize)) -> Drawing {
     let axis = |objective: usize| {
-        Axis::new(TITLES[objective], Scale::linear(points.iter().map(|point| point.objectives[objective])))
+        let (name, unit) = points[0].axes.names()[objective];
+        Axis::new(format!("{name} [{unit}]"), Scale::linear(points.iter().map(|point| point.objectives[objective])))
     };
     let chart = Chart::new(THIRD, &axis(x), &axis(y), &legend(study, true));
     for point in points.iter().filter(|point| !point.on_front) {
@@ -205,21 +251,37 @@ fn projection(study: &Study, points: &[Point], (x, y): (usize, usize)) -> Drawin
 }
 
 fn data(study: &Study, points: &[Point]) -> Data {
-    let mut data =
-        Data::new(&["arm", "run", "id", "on_front", "t_score_seconds", "lines_covered", "complexity", "target_result"]);
+    const COLUMNS: [&str; 10] = [
+        "arm",
+        "run",
+        "id",
+        "on_front",
+        "t_score_seconds",
+        "lines_covered",
+        "complexity",
+        "target_result",
+        "work_ratio",
+        "counters",
+    ];
+    let width = if Axes::of(study) == Axes::WorkAndCounters { 10 } else { 8 };
+    let mut data = Data::new(&COLUMNS[..width]);
     for point in points {
-        let [time, lines, complexity] = point.objectives.map(|value| value.to_string());
-        let arm = study.arms[point.arm].name.clone();
-        data.push([
+        let [work, counters, complexity] = point.objectives.map(|value| value.to_string());
+        let (arm, lines) =
+            (study.arms[point.arm].name.clone(), point.lines.map(|it| it.to_string()).unwrap_or_default());
+        let row = [
             arm,
             point.run.clone(),
             point.id.to_string(),
             point.on_front.to_string(),
-            time,
+            point.t_score.to_string(),
             lines,
             complexity,
             point.result.clone(),
-        ]);
+            work,
+            counters,
+        ];
+        data.rows.push(row[..width].to_vec());
     }
     data
 }

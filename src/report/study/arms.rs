@@ -53,7 +53,7 @@ impl Study {
                     .file_name()
                     .map_or_else(|| folder.display().to_string(), |name| name.to_string_lossy().into_owned());
                 let run = Run::read(folder, name)?;
-                let arm = run.config.variant.name().to_owned();
+                let arm = run.variant().to_owned();
                 study.add(arm, run);
             } else if folder.join(layout::PLAN).is_file() || folder.join(layout::RUNS).is_dir() {
                 study.read_experiment(folder)?;

@@ -58,6 +58,8 @@ pub struct Run {
     pub(in crate::report) sums: Sums,
     /// One generation of so many is in the sample; 1 if all are.
     pub(in crate::report) stride: u32,
+    /// The work ratio and the number of counters of the members that have both.
+    pub(in crate::report) work: BTreeMap<u32, [f64; 2]>,
     /// How it screened its scripts.
     pub(in crate::report) screening: Screening,
     /// Whether its defects are those of its triage and not of `defects/`: in experiments, and in formats 1 and 2.
@@ -88,6 +90,10 @@ pub struct Member {
 }
 
 impl Run {
+    pub(in crate::report) fn variant(&self) -> &str {
+        self.screening.variant_name(&self.config)
+    }
+
     /// Whether a folder is a run directory in which something was evaluated.
     pub fn is_at(root: &Path) -> bool {
         crate::record::RunDirectory::has_run(root)
@@ -120,7 +126,9 @@ impl Run {
         let triaged = Triaged::read(&triage)?;
         let has_defects = defects.iter().any(|it| it.record.state == DefectState::Confirmed);
         let counts_by_triage = triaged.is_some() && !(has_defects && root.join(names::STORE).is_file());
+        let work = if screening.compares_work { work_in(root, |id| wanted.contains(&id))? } else { BTreeMap::new() };
         Ok(Run {
+            work,
             counts_by_triage,
             causes: causes_in(&if counts_by_triage { triage.join(CLUSTERS) } else { root.join(names::DEFECTS) }),
             root: root.to_owned(),
@@ -265,4 +273,16 @@ fn findings(folder: &Path) -> Result<Option<Vec<Finding>>, ReportError> {
 /// Whether two results contradict each other.
 pub fn disagree(one: &str, other: &str) -> bool {
     is_solved_as_recorded(one) && is_solved_as_recorded(other) && one != other
+}
+
+fn work_in(root: &Path, is_wanted: impl Fn(u32) -> bool) -> Result<BTreeMap<u32, [f64; 2]>, ReportError> {
+    #[derive(serde::Deserialize)]
+    struct Row {
+        id: u32,
+        work_ratio: Option<f64>,
+        counters: f64,
+    }
+    let table = root.join(names::EVALUATIONS);
+    let rows = crate::record::each_row::<Row>(&table)?.flatten().filter(|row| is_wanted(row.id));
+    Ok(rows.filter_map(|row| Some((row.id, [row.work_ratio?, row.counters]))).collect())
 }

@@ -38,13 +38,18 @@ pub fn trace_crowding(front: &[usize], similarity: &(impl Similarity + ?Sized)) 
 /// range, summed; ∞ at the ends of each objective. An objective that is constant in the front says nothing. In the
 /// front's order.
 pub fn crowding_distance(front: &[usize], objectives: &[Objectives]) -> Vec<f64> {
+    distances(front, objectives)
+}
+
+/// The same for any number of objectives.
+pub(crate) fn distances(front: &[usize], objectives: &[impl AsRef<[f64]>]) -> Vec<f64> {
     let mut distances = vec![0.0; front.len()];
     if front.len() < 3 {
         distances.fill(f64::INFINITY);
         return distances;
     }
-    for axis in 0..Objectives::COUNT {
-        let value = |place: usize| objectives[front[place]].0[axis];
+    for axis in 0..objectives[0].as_ref().len() {
+        let value = |place: usize| objectives[front[place]].as_ref()[axis];
         let mut order: Vec<usize> = (0..front.len()).collect();
         order.sort_by(|&one, &other| value(one).total_cmp(&value(other)).then(one.cmp(&other)));
         let (lowest, highest) = (order[0], order[order.len() - 1]);

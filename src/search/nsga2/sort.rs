@@ -1,21 +1,27 @@
 //! The fast non-dominated sort of NSGA-II.
 
 use crate::search::Objectives;
+use crate::search::objectives::dominates;
 
 /// Sorts individuals into fronts, the best first: front 0 holds those whom nobody dominates, front *k* those whom only
 /// members of fronts before *k* dominate. Every position occurs exactly once; each front is in ascending order.
 ///
 /// Quadratic in the number of individuals, which is at most twice the population: 3,160 comparisons at 80.
 pub fn fast_non_dominated_sort(objectives: &[Objectives]) -> Vec<Vec<usize>> {
+    fronts(objectives)
+}
+
+/// The same for any number of objectives.
+pub(crate) fn fronts(objectives: &[impl AsRef<[f64]>]) -> Vec<Vec<usize>> {
     let count = objectives.len();
     let mut dominated_by_me: Vec<Vec<usize>> = vec![Vec::new(); count];
     let mut dominators_left = vec![0_usize; count];
     for first in 0..count {
         for second in first + 1..count {
-            if objectives[first].dominates(objectives[second]) {
+            if dominates(&objectives[first], &objectives[second]) {
                 dominated_by_me[first].push(second);
                 dominators_left[second] += 1;
-            } else if objectives[second].dominates(objectives[first]) {
+            } else if dominates(&objectives[second], &objectives[first]) {
                 dominated_by_me[second].push(first);
                 dominators_left[first] += 1;
             }

@@ -1,6 +1,6 @@
 //! Survival: whole fronts while they fit, then the least crowded of the next.
 
-use super::sort::fast_non_dominated_sort;
+use super::sort::fronts;
 use crate::search::Objectives;
 
 /// What the sort found out about one individual.
@@ -22,10 +22,19 @@ pub struct Ranked {
 ///
 /// `crowding` gets one front (positions, ascending) and gives its members' crowding in that order. It is asked only for
 /// fronts with survivors, the best front first. The answer is in the order of positions.
-pub fn survive(objectives: &[Objectives], size: usize, mut crowding: impl FnMut(&[usize]) -> Vec<f64>) -> Vec<Ranked> {
+pub fn survive(objectives: &[Objectives], size: usize, crowding: impl FnMut(&[usize]) -> Vec<f64>) -> Vec<Ranked> {
+    survivors(objectives, size, crowding)
+}
+
+/// The same for any number of objectives.
+pub(crate) fn survivors(
+    objectives: &[impl AsRef<[f64]>],
+    size: usize,
+    mut crowding: impl FnMut(&[usize]) -> Vec<f64>,
+) -> Vec<Ranked> {
     let mut ranked: Vec<Ranked> = Vec::with_capacity(objectives.len());
     let mut places_left = size;
-    for (rank, front) in fast_non_dominated_sort(objectives).into_iter().enumerate() {
+    for (rank, front) in fronts(objectives).into_iter().enumerate() {
         let values =
             if places_left > 0 { crowding(&front).into_iter().map(Some).collect() } else { vec![None; front.len()] };
         let mut members: Vec<Ranked> = front

@@ -4,6 +4,7 @@ use rand::Rng;
 use rand::seq::SliceRandom;
 
 use crate::search::Objectives;
+use crate::search::objectives::dominates;
 
 /// Chooses `count` parents for generation 0 by binary tournament on rank (Algorithm 1, line 6: crowding is not known
 /// yet). `ranks` holds the front of each individual, 0 the best; a tie goes to the lower position.
@@ -22,10 +23,20 @@ pub fn dominance_tournament(
     count: usize,
     rng: &mut impl Rng,
 ) -> Vec<usize> {
+    by_dominance(objectives, crowding, count, rng)
+}
+
+/// The same for any number of objectives.
+pub(crate) fn by_dominance(
+    objectives: &[impl AsRef<[f64]>],
+    crowding: &[f64],
+    count: usize,
+    rng: &mut impl Rng,
+) -> Vec<usize> {
     tournament(objectives.len(), count, rng, |one, other| {
-        if objectives[one].dominates(objectives[other]) {
+        if dominates(&objectives[one], &objectives[other]) {
             false
-        } else if objectives[other].dominates(objectives[one]) {
+        } else if dominates(&objectives[other], &objectives[one]) {
             true
         } else {
             crowding[other] > crowding[one]

@@ -1,0 +1,88 @@
+//! Sources of scripts without parents.
+
+use std::ops::Range;
+use std::sync::PoisonError;
+
+use super::{Bred, Generation, ScriptSource};
+use crate::evaluate::individual::Origin;
+use crate::generator::small::Small;
+
+/// The run's generator.
+#[derive(Debug)]
+pub(in crate::campaign) struct Fresh;
+
+impl ScriptSource for Fresh {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let fresh = generation.setup.fresh;
+        for slot in slots {
+            generation.draw(slot, |rng| Some(Bred::new(slot, fresh.generate(rng), "")));
+        }
+    }
+
+    fn is_independent(&self) -> bool {
+        true
+    }
+}
+
+/// All small scripts, the smallest first, but those with a known defect.
+#[derive(Debug)]
+pub(in crate::campaign) struct Smallest;
+
+impl ScriptSource for Smallest {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let Generation { setup, state, number, .. } = *generation;
+        let mut small = state.small.lock().unwrap_or_else(PoisonError::into_inner);
+        for (slot, place) in slots.clone().zip(state.small_skipped + (number as usize - 1) * slots.len()..) {
+            let script = small.get_or_insert_with(|| Small::new(setup.fragment, setup.config.seed)).nth(place);
+            if let Some(script) = script.filter(|it| !state.knowledge.occurs_in(it)) {
+                generation.add(Bred::new(slot, script, "small"));
+            }
+        }
+    }
+
+    fn is_independent(&self) -> bool {
+        true
+    }
+
+    fn is_enumerated(&self) -> bool {
+        true
+    }
+}
+
+/// Scripts that aim at missing rewrites. It takes as many slots as there are probes, so it stands last.
+#[derive(Debug)]
+pub(in crate::campaign) struct Probes;
+
+impl ScriptSource for Probes {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        for (slot, script) in (slots.start..).zip(&generation.state.knowledge.probes) {
+            if generation.setup.fragment.admits(script).is_ok() {
+                generation.add(Bred::new(slot, script.clone(), "probe"));
+            }
+        }
+    }
+
+    fn needs_probes(&self) -> bool {
+        true
+    }
+}
+
+/// The theories of the run's schedule.
+#[derive(Debug)]
+pub(in crate::campaign) struct Theories;
+
+impl ScriptSource for Theories {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let (setup, Some(schedule)) = (generation.setup, &generation.state.schedule) else { return };
+        for (slot, (source, mut next)) in slots.clone().zip(schedule.turns(slots.len() as u32)) {
+            generation.draw(slot, |rng| {
+                // In place of a seed that was seen comes a mutant.
+                let number = std::mem::replace(&mut next, u32::MAX);
+                let (script, name) = schedule.script((source, number), setup, rng);
+                let seed = setup.seeds.get(number as usize).filter(|(_, seed)| *seed == script);
+                let origin = seed.map_or(Origin::Generated, |(file, _)| Origin::Seed(file.clone()));
+                Some(Bred { origin, ..Bred::new(slot, script, name) })
+            });
+        }
+    }
+}

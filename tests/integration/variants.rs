@@ -1,0 +1,54 @@
+//! The variants that came after the release, and their comparison, on real solvers.
+
+use crate::support::folder::{Folder, has};
+
+const ALONE: &str = "--limit 500ms --no-learn --no-confirm --no-triage --no-hunt --instrumented none";
+
+#[test]
+fn the_search_by_work_uses_every_source_and_can_be_resumed_replayed_and_drawn() {
+    let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
+    folder.run(&format!(
+        "fuzz --variant work --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --generations 2 --out run"
+    ));
+    assert_eq!(folder.json("fuzz --resume run --generations 4 --no-triage --no-hunt")["variant"], "work");
+    let rows = folder.read("run/evaluations.csv");
+    has(&rows, &["target_work,work_ratio,counters", ",crossover", ",mixed,", ",storm,", ",small,"]);
+    folder.run("fuzz --replay run --out again");
+    assert_eq!(folder.read("again/evaluations.csv"), rows);
+    folder.ends(2, "fuzz --resume run --variant fresh");
+    folder.run("report run --out page");
+    has(&folder.read("page/plots/pareto-space.svg"), &["work ratio", "counters reached"]);
+}
+
+#[test]
+fn a_solver_does_the_same_work_as_itself() {
+    let folder = Folder::new("", &["z3@5.4.2"]);
+    folder.link("same", "z3@5.4.2");
+    folder.run(&format!("fuzz --variant work --target ./same --reference z3@5.4.2 {ALONE} --generations 1 --out run"));
+    let rows = folder.read("run/evaluations.csv");
+    let mut ratios: Vec<f64> = rows.lines().filter_map(|row| row.rsplit(',').nth(1)?.parse().ok()).collect();
+    ratios.sort_by(f64::total_cmp);
+    assert_eq!(ratios.get(ratios.len() / 2), Some(&1.0), "{ratios:?}");
+}
+
+#[test]
+fn a_run_without_coverage_has_a_front_of_two_objectives() {
+    let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
+    let fuzz = format!(
+        "fuzz --variant paper --target cvc5@1.4.2 --reference z3@5.4.2 {ALONE} --pop 8 --generations 1 --out run"
+    );
+    assert_eq!(folder.json(&fuzz)["variant"], "default");
+    folder.run("report run --out page");
+    has(&folder.read("page/plots/pareto-time-complexity.svg"), &["t-score [s]"]);
+}
+
+#[test]
+fn a_comparison_runs_each_search_once_and_takes_further_repeats() {
+    let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
+    let scale = "solver = 'cvc5@1.4.2', reference = 'z3@5.4.2', budget = '300ms', searches = ['smallest', 'stringfuzz --ladder']";
+    folder.write("searches.toml", format!("title = 'Searches'\nplants = []\nscale.tiny = {{ {scale} }}"));
+    let run = "experiment run searches.toml --scale tiny --out out";
+    has(&folder.run(run), &["`stringfuzz --ladder`", " of 1 |"]);
+    let said = folder.run(&format!("{run} --repeats 2"));
+    assert!(said.contains("smallest, run 2") && !said.contains("run 1"), "{said}");
+}
