@@ -1,0 +1,7 @@
+(set-logic QF_NIA)
+(declare-fun a () Int)
+(declare-fun b () Int)
+(declare-fun c () Int)
+(assert (< (+ (- c b) (- c b)) a))
+(assert (< 0 (mod 0 a)))
+(check-sat)

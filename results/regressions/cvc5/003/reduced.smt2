@@ -1,0 +1,7 @@
+(declare-fun a () Real)
+(declare-fun b () Bool)
+(declare-fun c () Bool)
+(assert (is_int (+ a a)))
+(assert (not (is_int a)))
+(assert (or b c))
+(check-sat)

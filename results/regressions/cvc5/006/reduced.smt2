@@ -1,0 +1,8 @@
+(set-logic QF_NRA)
+(declare-fun a () Real)
+(declare-fun b () Real)
+(declare-fun c () Real)
+(assert (< (/ c a) 0.0))
+(assert (< (- (/ a (- 0.0 a)) (/ a b)) (/ a (/ b a))))
+(assert (= (/ c a) (/ a (/ b a))))
+(check-sat)

@@ -1,0 +1,7 @@
+(set-logic QF_NIA)
+(declare-fun a () Int)
+(declare-fun b () Int)
+(declare-fun c () Int)
+(assert (= (div (div a c) (- c b)) c))
+(assert (= c (+ a a)))
+(check-sat)

@@ -1,0 +1,5 @@
+(set-logic QF_NIA)
+(declare-fun a () Int)
+(declare-fun b () Int)
+(assert (not (<= (* (+ b (- 1)) (* 2 a)) b)))
+(check-sat)

@@ -1,0 +1,8 @@
+(declare-fun a () Int)
+(declare-fun b () Int)
+(declare-fun c () Real)
+(declare-fun d () Real)
+(declare-fun e () Bool)
+(assert (or (< (- (to_real b) (to_real a)) (- d c)) e))
+(assert (< d c))
+(check-sat)

@@ -1,0 +1,5 @@
+(set-logic UFLIA)
+(declare-fun a (Int) Int)
+(declare-fun b () Int)
+(assert (forall ((q0 Int)) (or (= 0 (a q0)) (= q0 (+ q0 b)))))
+(check-sat)

@@ -1,0 +1,3 @@
+(declare-fun a () Int)
+(assert (forall ((q0 Int)) (= (mod (+ a a) 4) (abs q0))))
+(check-sat)

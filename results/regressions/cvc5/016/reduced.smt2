@@ -1,0 +1,6 @@
+(declare-fun a () Int)
+(declare-fun b () Bool)
+(declare-fun c () Bool)
+(assert (or b c))
+(assert (forall ((q0 Int)) (= (+ (* 2 a) (* (- 3) q0)) (div a 2))))
+(check-sat)

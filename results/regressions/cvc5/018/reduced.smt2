@@ -1,0 +1,5 @@
+(set-logic BV)
+(declare-fun a () (_ BitVec 16))
+(declare-fun b () (_ BitVec 16))
+(assert (forall ((q0 (_ BitVec 16))) (or (= b (bvand b (bvand q0 #x0001))) (distinct (bvand b q0) a))))
+(check-sat)

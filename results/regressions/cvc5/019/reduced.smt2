@@ -1,0 +1,7 @@
+(set-logic QF_UFLIA)
+(declare-fun a (Int Int) Int)
+(declare-fun b () Int)
+(declare-fun c () Int)
+(assert (= (+ (* 18 b) (+ b (+ (* 18 b) 1))) (* 4 (* 4 c))))
+(assert (= b (+ 26 (a b 0))))
+(check-sat)
