@@ -104,9 +104,16 @@ fn binders<'a>(tokens: &'a Tokens, heads: &'a [&str]) -> impl Iterator<Item = (u
 }
 
 fn bindings(tokens: &Tokens) -> Vec<Patch> {
+    // A scan of each body would take quadratic time on nested binders.
+    let mut places = rustc_hash::FxHashMap::<&str, Vec<usize>>::default();
+    tokens.all().for_each(|at| places.entry(tokens.word(at)).or_default().push(at));
+    let occurs = |name: usize, body: usize| {
+        let places = &places[tokens.word(name)];
+        places.get(places.partition_point(|&at| at < body)).is_some_and(|at| tokens.span(body).contains(at))
+    };
     let each = binders(tokens, &["let", "forall", "exists"]).map(|binder @ (_, bound, body)| {
         let mut unused = tokens.items(bound);
-        unused.retain(|&binding| tokens.words(body).iter().all(|word| word != tokens.word(binding + 1)));
+        unused.retain(|&binding| !occurs(binding + 1, body));
         unbound(tokens, binder, &unused)
     });
     each.filter(|patch| !patch.is_empty()).collect()
