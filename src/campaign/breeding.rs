@@ -74,7 +74,7 @@ fn without_what_is_known(bred: Vec<Bred>, setup: &Setup<'_>, state: &State, gene
     if state.knowledge.size() == 0 {
         return bred;
     }
-    let mut kept: Vec<Bred> = Vec::with_capacity(bred.len());
+    let mut kept = Generation { setup, state, number: generation, bred: Vec::with_capacity(bred.len()) };
     for mut each in bred {
         // Outside of strings a theory has few operators, and without one of them it is another theory.
         let stays = state.schedule.is_some() && each.operator != STRINGS;
@@ -85,11 +85,7 @@ fn without_what_is_known(bred: Vec<Bred>, setup: &Setup<'_>, state: &State, gene
                 NEUTRALISE.clone_into(&mut each.operator);
             }
         }
-        let is_new =
-            !state.seen.contains(&each.fingerprint) && kept.iter().all(|other| other.fingerprint != each.fingerprint);
-        if is_new {
-            kept.push(each);
-        }
+        kept.add(each);
     }
-    kept
+    kept.bred
 }

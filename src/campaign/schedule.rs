@@ -78,10 +78,9 @@ impl Schedule {
 
     pub(super) fn note(&mut self, row: &EvaluationRow) {
         let Some(source) = self.sources.iter_mut().find(|source| source.name == row.operator) else { return };
-        let is_candidate = !is_solved_as_recorded(&row.target_result) && is_solved_as_recorded(&row.reference_result);
         source.scripts += 1;
         source.seconds +=
-            row.solver_seconds + if is_candidate || !row.valid { PENALTY * self.limit.as_secs_f64() } else { 0.0 };
+            row.solver_seconds + if is_candidate(row) || !row.valid { PENALTY * self.limit.as_secs_f64() } else { 0.0 };
         let is_trivial = is_solved_as_recorded(&row.target_result) && row.target_seconds < self.trivial.as_secs_f64();
         source.grade = regraded(source.grade, is_trivial, &row.target_result);
     }
@@ -160,6 +159,11 @@ fn mutant(setup: &Setup<'_>, grade: Grade, rng: &mut FuzzRng) -> Script {
         );
     }
     script
+}
+
+/// Whether only the reference has answered.
+pub(super) fn is_candidate(row: &EvaluationRow) -> bool {
+    !is_solved_as_recorded(&row.target_result) && is_solved_as_recorded(&row.reference_result)
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use super::preset::Preset;
-use crate::evaluate::runtime::is_solved_as_recorded;
+use super::schedule::is_candidate;
 use crate::record::format::EvaluationRow;
 
 /// A source fills at most this many times its preset slots, and at least one part in twice as many.
@@ -42,7 +42,7 @@ impl Shares {
             return;
         };
         self.all[source].seconds += row.solver_seconds;
-        if !is_solved_as_recorded(&row.target_result) && is_solved_as_recorded(&row.reference_result) {
+        if is_candidate(row) {
             self.source_of.insert(row.id, source);
         }
     }

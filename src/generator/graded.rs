@@ -201,6 +201,11 @@ impl<'a> Writer<'a> {
     }
 }
 
+/// Whether a schedule makes all scripts of this generator.
+pub(crate) fn is_scheduled(generator: &str) -> bool {
+    generator == SEEDS || !families(generator).is_empty()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -5,7 +5,7 @@ use std::path::Path;
 use clap::{Arg, ArgAction, ArgMatches, Command};
 
 use crate::campaign::preset::{NAMED, Named, named};
-use crate::config::Settings;
+use crate::config::{Screening, Settings};
 use crate::oracle::model_search;
 use crate::record::{names, read_screening};
 use crate::search::Variant;
@@ -50,14 +50,13 @@ impl Added {
 
     /// The variant of the run whose `config.toml` this is, if that file cannot name it.
     pub(super) fn variant_of(config: Option<&Path>) -> anyhow::Result<Option<&'static Named>> {
-        let run = config.filter(|file| file.ends_with(names::CONFIG)).and_then(Path::parent);
-        Ok(run.map(read_screening).transpose()?.and_then(|it| named(&it.variant?)))
+        Ok(screening_beside(config)?.variant.as_deref().and_then(named))
     }
 
     /// The first solver among the references, and the others. Without any, a run's `config.toml` brings its further ones.
     pub(super) fn references(&self, config: Option<&Path>) -> anyhow::Result<(Option<String>, Vec<String>)> {
-        if let (Some(config), []) = (config.filter(|file| file.ends_with(names::CONFIG)), &self.references[..]) {
-            return Ok((None, read_screening(config.parent().unwrap_or(config))?.further_references));
+        if self.references.is_empty() {
+            return Ok((None, screening_beside(config)?.further_references));
         }
         let mut all: Vec<String> = Vec::new();
         for name in &self.references {
@@ -76,4 +75,10 @@ fn released_variant(name: &str) -> Result<Variant, String> {
         return Ok(Variant::Diverse);
     }
     name.parse().map_err(|error| NAMED.iter().fold(format!("{error}, paper"), |text, it| text + ", " + it.name))
+}
+
+/// The screening of the run whose `config.toml` this is; the default for any other file.
+fn screening_beside(config: Option<&Path>) -> anyhow::Result<Screening> {
+    let run = config.filter(|file| file.ends_with(names::CONFIG)).and_then(Path::parent);
+    Ok(run.map(read_screening).transpose()?.unwrap_or_default())
 }

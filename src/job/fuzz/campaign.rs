@@ -135,8 +135,7 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     let mut store = Store::new(out, bench.session.setting());
     known.iter().try_for_each(|path| add_known(&mut store, path))?;
     let ladder = has_ladder.then(|| bench.calibrated(&config, interrupt)).transpose()?;
-    let scheduled =
-        has_ladder && (config.generator == graded::SEEDS || !graded::families(&config.generator).is_empty());
+    let scheduled = has_ladder && graded::is_scheduled(&config.generator);
     let small_slots = if has_ladder && !scheduled { bench.small_slots(config.population) } else { 0 };
     let unknown_counts = has_ladder && store.setting().has_versions;
     let ranks_by_difference = has_ladder && config.variant.needs().reference && !config.variant.is_frugal();

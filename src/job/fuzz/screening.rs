@@ -30,7 +30,7 @@ impl ScreeningAsked {
         if let Some(Named { name, .. }) = self.variant {
             ensure!(has_ladder, "--variant {name} needs the ladder of limits: leave out --no-ladder");
             ensure!(
-                graded::families(&config.generator).is_empty() && config.generator != graded::SEEDS,
+                !graded::is_scheduled(&config.generator),
                 "--generator {} makes all scripts itself: leave out --variant {name}",
                 config.generator
             );

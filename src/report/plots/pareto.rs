@@ -55,12 +55,13 @@ impl Axes {
 
 /// The four figures.
 pub(super) fn figures(study: &Study) -> Vec<Figure> {
-    let points = points(study);
-    let data = data(study, &points);
+    let measured = Axes::of(study);
+    let points = points(study, measured);
+    let data = data(study, &points, measured);
     let figure = |name, title, caption: String, axes: Option<(usize, usize)>| Figure {
         name,
         title,
-        caption: if axes.is_none() { format!("{caption} {}", source(study)) } else { caption },
+        caption: if axes.is_none() { format!("{caption} {}", source(study, measured)) } else { caption },
         drawing: match (points.first().map(|it| it.axes), axes) {
             (None, _) => {
                 Err("No population is complete yet: a run writes its first one at the end of generation 0.".into())
@@ -75,7 +76,7 @@ pub(super) fn figures(study: &Study) -> Vec<Figure> {
     };
     let rest = if study.compares() { "" } else { " Small dots are the rest of the population." };
     let flat = |what: &str| {
-        if Axes::of(study) == Axes::Time {
+        if measured == Axes::Time {
             return format!("{what}{rest} t-score: Eq. 1; complexity: Eq. 2 without its sign.");
         }
         format!(
@@ -118,8 +119,8 @@ pub(super) fn figures(study: &Study) -> Vec<Figure> {
     ]
 }
 
-fn source(study: &Study) -> String {
-    if Axes::of(study) == Axes::WorkAndCounters {
+fn source(study: &Study, measured: Axes) -> String {
+    if measured == Axes::WorkAndCounters {
         let meaning = "Work is a solver's own count; counters reached: the target's statistics that are not zero";
         return format!("{meaning}; complexity: Eq. 2 without its sign. Fronts of {}.", pooled(study));
     }
@@ -130,8 +131,8 @@ fn source(study: &Study) -> String {
     )
 }
 
-fn points(study: &Study) -> Vec<Point> {
-    let (mut points, axes) = (Vec::new(), Axes::of(study));
+fn points(study: &Study, axes: Axes) -> Vec<Point> {
+    let mut points = Vec::new();
     for (arm, runs) in study.arms.iter().enumerate() {
         for run in &runs.runs {
             let members: Vec<Point> = run.members.iter().filter_map(|id| member(arm, run, *id, axes)).collect();
@@ -250,7 +251,7 @@ fn projection(study: &Study, points: &[Point], (x, y): (usize, usize)) -> Drawin
     chart.finish()
 }
 
-fn data(study: &Study, points: &[Point]) -> Data {
+fn data(study: &Study, points: &[Point], measured: Axes) -> Data {
     const COLUMNS: [&str; 10] = [
         "arm",
         "run",
@@ -263,7 +264,7 @@ fn data(study: &Study, points: &[Point]) -> Data {
         "work_ratio",
         "counters",
     ];
-    let width = if Axes::of(study) == Axes::WorkAndCounters { 10 } else { 8 };
+    let width = if measured == Axes::WorkAndCounters { 10 } else { 8 };
     let mut data = Data::new(&COLUMNS[..width]);
     for point in points {
         let [work, counters, complexity] = point.objectives.map(|value| value.to_string());
