@@ -2,10 +2,10 @@
 # Reproduces a folder of results/: runs its campaigns with one job, and copies every cause that they list.
 # After an interrupt it continues where it was. PROGRAM names a mulstringfuzz that is built already.
 #
-#   scripts/causes.sh today|regressions|z3str3-hour
+#   scripts/causes.sh causes|regressions|z3str3-hour
 set -euo pipefail
 cd "$(dirname "$0")/.."
-[[ ${1:-} =~ ^(today|regressions|z3str3-hour)$ ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2; }
+[[ ${1:-} =~ ^(causes|regressions|z3str3-hour)$ ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2; }
 result=$1
 if [ -z "${PROGRAM:-}" ]; then
     scripts/requirements.sh
@@ -39,7 +39,7 @@ campaign() {
 
 # These verify `unsat`. A name without a version would change what the user's `z3` and `cvc5` mean.
 "$PROGRAM" setup z3seq cvc5@1.4.2 z3@5.4.1 cvc4@1.8 cvc4 >/dev/null
-if [ "$result" = today ]; then
+if [ "$result" = causes ]; then
     campaign z3 z3@5.5.0 cvc5@1.4.2 8m strings z3@4.16.0 z3@5.4.2
     campaign cvc5 cvc5@1.4.2 z3@5.5.0 8m strings cvc5@1.0.3 cvc5@1.1.2
     campaign z3-bit-vectors z3@5.5.0 bitwuzla@0.10.0 2m qf-bv

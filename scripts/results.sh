@@ -1,17 +1,23 @@
 #!/usr/bin/env bash
-# Reproduces results/NAME-SCALE: runs experiments/NAME.toml at that scale, and puts its plan and tables there, and for campaigns
-# also their plots and versions. After an interrupt it continues where it was. (table1 evening: hours on two cores)
+# Reproduces results/NAME: runs experiments/NAME.toml and replaces the folder's plan and tables, and for campaigns also
+# its plots and versions. After an interrupt it continues where it was. results/README.md lists the commands.
 #
-#   scripts/results.sh [NAME [SCALE [FOLDER [further options of `experiment run`]]]]     default: table1, evening, results/NAME-SCALE
+#   scripts/results.sh [NAME [SCALE [FOLDER [further options of `experiment run`]]]]
+#
+# The defaults are table1, the scale that results/NAME has (else evening), and results/NAME.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 name=${1:-table1}
-scale=${2:-evening}
+scale=${2:-}
+if [ -z "$scale" ] && [ -f "results/$name/experiment.toml" ]; then
+    scale=$(sed -n 's/^scale = "\(.*\)"$/\1/p' "results/$name/experiment.toml")
+fi
+scale=${scale:-evening}
 runs=runs/$name-$scale
-results=${3:-results/$name-$scale}
+results=${3:-results/$name}
 shift $(($# < 3 ? $# : 3))
 
-# Now, not after half an hour of the other arms.
+# Fail now, not after half an hour of the other arms.
 if grep -q '^[^#]*minimise-with.*ddsmt' "experiments/$name.toml" && ! command -v ddsmt >/dev/null; then
     echo "results.sh: experiments/$name.toml needs ddsmt on the PATH: \`pip install ddsmt\` brings it" >&2
     exit 1
@@ -25,16 +31,16 @@ program=${CARGO_TARGET_DIR:-target}/release/mulstringfuzz
 
 mkdir -p "$results"
 rm -rf "$results/tables" "$results/plots"
-# Without the folder of this clone, which is nobody else's.
+# Make the paths relative to the repository.
 sed "s|$PWD/||g" "$runs/experiment.toml" >"$results/experiment.toml"
 cp -R "$runs/tables" "$results/"
 if grep -qE '^\[(hunt|coverage)\]' "$results/experiment.toml"; then
-    echo "results.sh: wrote $results; its README.md says what came out, and is written by hand"
+    echo "results.sh: wrote $results; its README.md is not generated, so update it from the tables"
     exit
 fi
 "$program" report "$runs"
 cp -R "$runs/report/plots" "$results/"
-# What every defect's row says is in the runs; here the plots and their data are enough.
+# The runs keep the list of defects; the plots and their data are enough here.
 rm -f "$results/plots/defects.csv"
 first=$(find "$runs/runs" -name environment.json | sort | head -n 1)
 python3 - "$first" >"$results/environment.json" <<'PYTHON'
@@ -50,4 +56,4 @@ for key in ("command", "jobs", "started_at"):
 json.dump(environment, sys.stdout, indent=2, sort_keys=True)
 print()
 PYTHON
-echo "results.sh: wrote $results; its README.md says what came out, and is written by hand"
+echo "results.sh: wrote $results; its README.md is not generated, so update it from the tables"
