@@ -7,4 +7,5 @@ cd "$(dirname "$0")/.."
 
 checker=$(scripts/tool.sh cargo-semver-checks)
 # The version number says nothing here: whatever it is, no release may break another.
-"$checker" semver-checks --package mulstringfuzz --baseline-rev "${1:-6aea6c8}" --release-type minor
+"$checker" semver-checks --package mulstringfuzz --baseline-rev "${1:-6aea6c8}" --release-type minor \
+    --current-features internals

@@ -42,6 +42,7 @@ pub use candidates::Confirmable;
 pub use clock::own_cpu_seconds;
 pub use error::CampaignError;
 pub use examination::grace;
+pub(crate) use feedback::Objective;
 pub use feedback::{Feedback, Sample};
 pub(crate) use migration::migrate;
 pub use monitor::{Doing, Monitor, Progress, Quiet};
@@ -247,6 +248,12 @@ impl<'a> Campaign<'a> {
             }
         }
         Ok(campaign)
+    }
+
+    /// Lets the search maximise these too.
+    pub(crate) fn with_objectives(mut self, objectives: &[Objective]) -> Self {
+        self.state.added = objectives.iter().map(|it| it.feedback).collect();
+        self
     }
 
     /// Runs until there is a reason to stop, and writes the results.

@@ -40,8 +40,9 @@ pub(crate) struct Ladder<'a> {
     /// The form of the references that screens.
     pub(crate) references: &'a References,
     pub(crate) rungs: Rungs,
-    /// Whether the references are asked where the target gives up.
-    pub(crate) unknown_counts: bool,
+    /// Whether the reference is another version of the target. It is then asked where the target gives up, and their counts
+    /// of work can be compared however small they are.
+    pub(crate) has_versions: bool,
     /// Whether the search needs the counters of both solvers, also of a script that the target answers quickly.
     pub(crate) compares_work: bool,
     pub(crate) account: &'a Account,
@@ -89,16 +90,16 @@ impl Ladder<'_> {
         let wants_reference = match run.timed.answer {
             Answer::Timeout | Answer::MemoryOut => !is_known,
             _ if individual.generation == 0 => true,
-            Answer::Unknown(_) => self.unknown_counts && !is_known,
+            Answer::Unknown(_) => self.has_versions && !is_known,
             Answer::Sat => !run.model_holds,
             Answer::Unsat => individual.fingerprint.is_multiple_of(UNSAT_ONE_IN),
             _ => false,
         };
         let mut referred = referred.into_inner();
-        let behaviour = if self.compares_work && !is_known {
+        let (behaviour, of_comparison) = if self.compares_work && !is_known {
             self.compare(individual, &run, &mut referred, interrupt)?
         } else {
-            Behaviour::default()
+            Default::default()
         };
         let referred = referred.or_else(|| wants_reference.then(|| self.refer(individual, interrupt)));
         let (answered_by, reference, of_references) = referred.transpose()?.unwrap_or((0, Timed::skipped(), 0.0));
@@ -108,7 +109,7 @@ impl Ladder<'_> {
         } else {
             Observed::default()
         };
-        let solver_seconds = of_earlier_run + run.timed.cpu_seconds + of_references + observed;
+        let solver_seconds = of_earlier_run + run.timed.cpu_seconds + of_references + of_comparison + observed;
         let wasted = if reference.answer.is_solved() { 0.0 } else { of_references };
         self.account.all.fetch_add((solver_seconds * 1e6) as u64, Ordering::Relaxed);
         self.account.wasted.fetch_add((wasted * 1e6) as u64, Ordering::Relaxed);
@@ -116,23 +117,24 @@ impl Ladder<'_> {
         Ok(Screened { behaviour, ..Screened::new(observation, run.work, answered_by) })
     }
 
-    /// Counts the first reference's work beside the target's, and adds that run to what was `referred`.
+    /// Counts the first reference's work beside the target's, and says how many CPU seconds that took. An answer stands in
+    /// for the references' if they were not asked yet.
     fn compare(
         &self,
         individual: &Individual,
         run: &TargetRun,
         referred: &mut Option<Result<Referred, EvaluateError>>,
         interrupt: &Interrupt,
-    ) -> Result<Behaviour, EvaluateError> {
+    ) -> Result<(Behaviour, f64), EvaluateError> {
         let work = work_of(&run.counters, run.timed.cpu_seconds);
         let is_worth = match referred {
             Some(referred) => {
                 matches!(referred, Ok((0, timed, _)) if timed.answer.is_solved() && timed.cpu_seconds < run.timed.cpu_seconds * 0.7)
             }
-            None => run.timed.answer.is_solved() && !is_trivial(work),
+            None => run.timed.answer.is_solved() && (self.has_versions || !is_trivial(work)),
         };
         let Some(reference) = self.references.first().filter(|_| is_worth) else {
-            return Ok(Behaviour::new(None, &run.counters));
+            return Ok((Behaviour::new(None, &run.counters), 0.0));
         };
         // A reference that needs much longer than the target shows no difference worth following.
         let limit = Duration::from_secs_f64(1.5 * run.timed.cpu_seconds).max(self.rungs.first / 2);
@@ -140,10 +142,10 @@ impl Ladder<'_> {
             target::run((reference, &individual.script), (limit, None), (None, true), interrupt)?;
         let (both, seconds) =
             (timed.answer.is_solved().then(|| [work, work_of(&counters, timed.cpu_seconds)]), timed.cpu_seconds);
-        if let Ok((_, _, spent)) = referred.get_or_insert(Ok((0, timed, 0.0))) {
-            *spent += seconds;
+        if timed.answer != Answer::Timeout {
+            referred.get_or_insert(Ok((0, timed, 0.0)));
         }
-        Ok(Behaviour::new(both, &run.counters))
+        Ok((Behaviour::new(both, &run.counters), seconds))
     }
 
     fn refer(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Referred, EvaluateError> {

@@ -18,6 +18,14 @@ pub struct Sample<'a> {
 /// One objective, of which more is better. It must depend on the sample alone, or a run cannot be resumed as it was.
 pub type Feedback = fn(&Sample<'_>) -> f64;
 
+/// An objective that a program adds to those of a variant.
+#[derive(Clone, Debug)]
+pub(crate) struct Objective {
+    /// What the run records of it.
+    pub(crate) name: String,
+    pub(crate) feedback: Feedback,
+}
+
 /// Eq. 1.
 pub(super) const RUNTIME_DIFFERENCE: Feedback = |it| it.measured.t_score;
 pub(super) const TARGET_TIME: Feedback = |it| it.measured.target_seconds;

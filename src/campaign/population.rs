@@ -6,7 +6,7 @@ use std::time::Duration;
 use rustc_hash::FxHashSet;
 
 use super::Setup;
-use super::feedback::Sample;
+use super::feedback::{Feedback, Sample};
 use super::learning::Knowledge;
 use super::preset::Preset;
 use super::schedule::Schedule;
@@ -149,6 +149,8 @@ pub(super) struct State {
     /// What is known of defects.
     pub(super) knowledge: Knowledge,
     pub(super) preset: Preset,
+    /// The objectives of the calling program. They follow the preset's.
+    pub(super) added: Vec<Feedback>,
     pub(super) shares: Shares,
     /// The list of small scripts, once it was needed.
     pub(super) small: Mutex<Option<Small>>,
@@ -175,6 +177,7 @@ impl State {
             knowledge: Knowledge::beforehand(setup.config.known_patterns()),
             shares: Shares::of(&preset),
             preset,
+            added: Vec::new(),
             small: Mutex::default(),
             small_skipped: screening.small_skipped.into(),
             schedule: screening.scheduled.then(|| Schedule::new(setup, screening.slow_after(setup.config.limit))),
@@ -188,7 +191,7 @@ impl State {
         let measured = known.measured(coverage_score, (config.limit, self.slow_after), config.variant, is_known);
         let sample =
             Sample { script: &known.evaluated.individual.script, measured, work_ratio: known.behaviour.work_ratio() };
-        self.preset.feedbacks.iter().map(|feedback| feedback(&sample)).collect()
+        self.preset.feedbacks.iter().chain(&self.added).map(|feedback| feedback(&sample)).collect()
     }
 
     /// Tells the sources what became of one of their scripts.

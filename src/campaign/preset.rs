@@ -2,7 +2,9 @@
 
 use super::feedback::{COVERAGE, Feedback, RUNTIME_DIFFERENCE, SIMPLICITY, TARGET_TIME, WORK_DIFFERENCE};
 use super::scheduler::{Ageing, Crowded, Elites, Nsga2, Scheduler, Slowest};
-use super::sources::{Children, Fresh, Mutants, Probes, ScriptSource, Smallest, Storm, Stringbreak, Theories};
+use super::sources::{
+    Children, Fresh, Immigrants, Mutants, Neighbours, Probes, ScriptSource, Smallest, Storm, Stringbreak, Theories,
+};
 use crate::config::{Config, Screening};
 use crate::search::{Crowding, Strategy, TimeObjective, Variant};
 
@@ -18,8 +20,16 @@ pub(super) struct Preset {
     pub(super) beginners: u32,
 }
 
-/// The population size, and the slots of small scripts.
-type Sizes = (u32, u32);
+/// What a preset is fitted to.
+#[derive(Clone, Copy)]
+struct Sizes {
+    /// Of the population.
+    size: u32,
+    /// The slots of small scripts.
+    small: u32,
+    /// Whether the reference is another version of the target.
+    has_versions: bool,
+}
 
 /// A variant that the released [`Variant`] cannot name. It has the generator, mutators and ladder of `diverse`.
 #[derive(Debug)]
@@ -33,8 +43,10 @@ const fn on_work(name: &'static str, preset: fn(Sizes) -> Preset) -> Named {
     Named { name, compares_work: true, preset }
 }
 
+pub(crate) const WORK: Named = on_work("work", work);
+
 pub(crate) const NAMED: &[Named] = &[
-    on_work("work", work),
+    WORK,
     on_work("work-no-difference", |sizes| Preset {
         feedbacks: vec![COVERAGE, SIMPLICITY],
         scheduler: &Ageing { least_ratio: 0.0, ..AGEING },
@@ -51,21 +63,24 @@ pub(crate) const NAMED: &[Named] = &[
         preset.sources.pop();
         preset
     }),
-    Named { name: "fresh", compares_work: false, preset: |(size, _)| only(&Fresh, size) },
-    Named { name: "smallest", compares_work: false, preset: |(size, _)| only(&Smallest, size) },
+    on_work("work-no-neighbours", |sizes| work(Sizes { has_versions: true, ..sizes })),
+    Named { name: "fresh", compares_work: false, preset: |it| only(&Fresh, it.size) },
+    Named { name: "smallest", compares_work: false, preset: |it| only(&Smallest, it.size) },
 ];
 
 const AGEING: Ageing = Ageing { survival: Nsga2(Crowded::Counters), generations: 12, least_ratio: 1.3 };
 
-fn work((size, small): Sizes) -> Preset {
+/// Between two versions, the neighbours of a defect show the same change again.
+fn work(Sizes { size, small, has_versions }: Sizes) -> Preset {
     let part = |share: f64| (f64::from(size) * share).ceil() as u32;
     Preset {
         sources: vec![
-            (&Children, part(0.4)),
+            (&Immigrants, size),
+            (&Children, part(0.3)),
             (&Mutants, part(0.3)),
             (&Storm, part(0.05)),
-            (&Fresh, part(0.25)),
-            (&Smallest, small.div_ceil(2)),
+            (&Smallest, small.div_ceil(4)),
+            (&Neighbours, if has_versions { 0 } else { part(0.4) }),
             (&Probes, 0),
         ],
         adapts: true,
@@ -87,7 +102,7 @@ fn only(source: &'static dyn ScriptSource, size: u32) -> Preset {
     }
 }
 
-fn released(config: &Config, (size, small): Sizes, has_ladder: bool) -> Preset {
+fn released(config: &Config, Sizes { size, small, .. }: Sizes, has_ladder: bool) -> Preset {
     let variant = config.variant;
     let fresh = (f64::from(size) * variant.immigrants()) as u32;
     let time = if variant.time_objective() == TimeObjective::Target { TARGET_TIME } else { RUNTIME_DIFFERENCE };
@@ -120,14 +135,24 @@ pub(crate) fn named(name: &str) -> Option<&'static Named> {
     NAMED.iter().find(|it| it.name == name)
 }
 
+/// The variant of this name. One that the released type cannot name comes with the one that it builds on.
+pub(crate) fn variant_named(name: &str) -> Result<(Variant, Option<&'static Named>), String> {
+    let listed = |error| NAMED.iter().fold(format!("{error}, paper"), |text, it| text + ", " + it.name);
+    match named(name) {
+        None => Ok((name.parse().map_err(listed)?, None)),
+        named => Ok((Variant::Diverse, named)),
+    }
+}
+
 impl Preset {
     pub(super) fn of(config: &Config, screening: &Screening) -> Self {
         // No run has more small scripts, and a damaged number would make a generation without end.
-        let sizes = (config.population, screening.small_slots.min(config.population.saturating_mul(2)));
+        let small = screening.small_slots.min(config.population.saturating_mul(2));
+        let sizes = Sizes { size: config.population, small, has_versions: screening.unknown_counts };
         let named = screening.variant.as_deref().and_then(named);
         let preset = named.map_or_else(|| released(config, sizes, screening.ladder.is_some()), |it| (it.preset)(sizes));
         if screening.scheduled {
-            Preset { sources: vec![(&Theories, sizes.0), (&Probes, 0)], adapts: false, ..preset }
+            Preset { sources: vec![(&Theories, sizes.size), (&Probes, 0)], adapts: false, ..preset }
         } else {
             preset
         }

@@ -5,8 +5,8 @@ mod generated;
 
 use std::ops::Range;
 
-pub(super) use derived::{Children, Mutants, Storm, Stringbreak};
-pub(super) use generated::{Fresh, Probes, Smallest, Theories};
+pub(super) use derived::{Children, Mutants, Neighbours, Storm, Stringbreak};
+pub(super) use generated::{Fresh, Immigrants, Probes, Smallest, Theories};
 
 use super::Setup;
 use super::population::State;

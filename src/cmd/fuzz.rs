@@ -17,8 +17,7 @@ use crate::config::{
 use crate::evaluate::Fusion;
 use crate::exit::Status;
 use crate::generator;
-use crate::job::fuzz::{self as job, Afterwards, Asked, Course, ScreeningAsked};
-use crate::job::patterns::patterns_at;
+use crate::job::fuzz::{self as job, Afterwards, Asked, Course, ScreeningAsked, known_texts};
 use crate::job::place::first_free;
 use crate::number::{positive, whole};
 use crate::search::Variant;
@@ -189,10 +188,9 @@ pub struct FuzzArgs {
 impl FuzzArgs {
     /// What the command line sets.
     fn settings(&self) -> anyhow::Result<Settings> {
-        let known: Vec<String> = patterns_at(&self.known)?.iter().map(ToString::to_string).collect();
         let mut settings = Settings {
             learn: self.no_learn.then_some(false),
-            known: (!known.is_empty()).then_some(known),
+            known: known_texts(&self.known)?,
             target: self.target.as_ref().map(|target| match &self.like {
                 Some(known) => format!("{target} {}", likeness::option(known)),
                 None => target.clone(),
@@ -236,10 +234,8 @@ impl FuzzArgs {
         let (reference, further_references) = added.references(self.config.as_deref())?;
         let ours = self.settings()?;
         let settings = Settings { reference: reference.or(ours.reference.clone()), ..ours }.or(file);
-        // A run that is resumed goes on as it began.
-        let unless = if self.resume.is_some() { Settings::default() } else { settings.unless_told() };
         Ok(Asked {
-            settings: settings.or(unless),
+            settings,
             known: &self.known,
             screening: ScreeningAsked {
                 further_references,
@@ -250,6 +246,7 @@ impl FuzzArgs {
                 } else {
                     Added::variant_of(self.config.as_deref())?
                 },
+                ..ScreeningAsked::default()
             },
             profiles: self.profiles.as_deref(),
             jobs: self.jobs().get(),
@@ -262,7 +259,7 @@ impl FuzzArgs {
         Ok(match (&self.resume, &self.replay) {
             (Some(root), _) => Course::Resumed(self.asked(added)?, root),
             (None, Some(root)) => Course::Replayed(root, out),
-            (None, None) => Course::New(self.asked(added)?, out),
+            (None, None) => Course::New(self.asked(added)?.with_defaults(), out),
         })
     }
 

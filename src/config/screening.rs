@@ -12,6 +12,9 @@ use crate::screen::Rungs;
 pub(crate) struct Screening {
     /// The variant, if `config.toml` can name only the released one that it builds on.
     pub(crate) variant: Option<String>,
+    /// The names of the objectives that a program has added through the library.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(crate) objectives: Vec<String>,
     /// The references that are asked where the first one gives no answer.
     pub(crate) further_references: Vec<String>,
     /// How many further slots of each generation hold scripts of the smallest-first source.

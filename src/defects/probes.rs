@@ -24,7 +24,7 @@ const COMPARED: usize = 24;
 const PER_OPERATOR: usize = 6;
 const MOST: usize = 18;
 /// Comparing may take so many CPU seconds, and then this share of the search.
-const FIRST_SECONDS: f64 = 20.0;
+const FIRST_SECONDS: f64 = 5.0;
 const SHARE: f64 = 0.03;
 
 /// The probes for the next generation of a search whose evaluations took `searched` CPU seconds.

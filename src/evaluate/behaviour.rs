@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 /// About what reading a script costs. It is added to both sides, so that the ratio of two trivial runs says nothing.
-const BASE_WORK: f64 = 2000.0;
+const BASE_WORK: f64 = 200.0;
+/// Two solvers count in different units, so below this their ratio says nothing either.
+const TRIVIAL_WORK: u64 = 1000;
 /// The ends of the names of Z3's and cvc5's counters of all work.
 const WORK: [&str; 2] = ["rlimit-count", "resourceUnitsUsed"];
 
@@ -24,9 +26,9 @@ pub(crate) fn work_of(counters: &BTreeMap<String, u64>, cpu_seconds: f64) -> u64
     counted.map_or((1e6 * cpu_seconds) as u64, |(_, work)| *work)
 }
 
-/// Whether the target did so little that no reference can be much quicker.
+/// Whether the target did so little that no other solver can be much quicker.
 pub(crate) fn is_trivial(work: u64) -> bool {
-    (work as f64) < BASE_WORK / 2.0
+    work < TRIVIAL_WORK
 }
 
 impl Behaviour {

@@ -49,6 +49,12 @@ pub(crate) struct Fuzzed {
     pub(crate) other_failures: u64,
 }
 
+/// The patterns at the paths of `--known`, as settings hold them.
+pub(crate) fn known_texts(paths: &[PathBuf]) -> anyhow::Result<Option<Vec<String>>> {
+    let texts: Vec<String> = super::patterns::patterns_at(paths)?.iter().map(ToString::to_string).collect();
+    Ok((!texts.is_empty()).then_some(texts))
+}
+
 /// Runs the campaign, then what comes after it; a replay is the campaign alone.
 ///
 /// # Errors

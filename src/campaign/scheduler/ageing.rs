@@ -29,15 +29,18 @@ impl Ageing {
 }
 
 impl Scheduler for Ageing {
-    /// Binary tournaments on the first feedback: in three objectives hardly any member dominates another.
+    /// Binary tournaments on the first feedback, or on one that the calling program has added: in three objectives hardly any
+    /// member dominates another.
     fn parents(&self, state: &State, config: &Config, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
         let members =
             state.population.iter().enumerate().filter(|(_, it)| self.may_breed(&it.known, it.fruitless, state));
-        let active: Vec<(usize, f64)> =
-            members.map(|(index, it)| (index, state.objectives(&it.known, it.coverage_score, config)[0])).collect();
+        let active: Vec<(usize, Point)> =
+            members.map(|(index, it)| (index, state.objectives(&it.known, it.coverage_score, config))).collect();
+        let deciding: Vec<usize> =
+            std::iter::once(0).chain((state.preset.feedbacks.len()..).take(state.added.len())).collect();
         let winner = |_| {
-            let (one, other) = (pick(rng, &active)?, pick(rng, &active)?);
-            Some(if one.1 > other.1 { one.0 } else { other.0 })
+            let (one, other, &by) = (pick(rng, &active)?, pick(rng, &active)?, pick(rng, &deciding)?);
+            Some(if one.1[by] > other.1[by] { one.0 } else { other.0 })
         };
         (0..count.min(OFFSPRING_EACH * active.len())).filter_map(winner).collect()
     }

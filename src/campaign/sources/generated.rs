@@ -7,6 +7,9 @@ use super::{Bred, Generation, ScriptSource};
 use crate::evaluate::individual::Origin;
 use crate::generator::small::Small;
 
+/// Each chosen parent has about so many offspring, from all sources together.
+const SLOTS_PER_PARENT: u32 = 3;
+
 /// The run's generator.
 #[derive(Debug)]
 pub(in crate::campaign) struct Fresh;
@@ -19,6 +22,23 @@ impl ScriptSource for Fresh {
         }
     }
 
+    fn is_independent(&self) -> bool {
+        true
+    }
+}
+
+/// Fresh scripts that give way to offspring: the more members may breed, the fewer there are, down to a quarter.
+#[derive(Debug)]
+pub(in crate::campaign) struct Immigrants;
+
+impl ScriptSource for Immigrants {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let all = slots.len() as u32;
+        let offspring = SLOTS_PER_PARENT * generation.parents(&slots).len() as u32;
+        Fresh.fill(generation, slots.start..slots.start + all.saturating_sub(offspring).max(all.div_ceil(4)));
+    }
+
+    /// Only their number depends on the generations before.
     fn is_independent(&self) -> bool {
         true
     }

@@ -4,11 +4,10 @@ use std::path::Path;
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
 
-use crate::campaign::preset::{NAMED, Named, named};
+use crate::campaign::preset::{Named, named, variant_named};
 use crate::config::{Screening, Settings};
 use crate::oracle::model_search;
 use crate::record::{names, read_screening};
-use crate::search::Variant;
 
 const LADDER: &str = "ladder";
 const NO_LADDER: &str = "no-ladder";
@@ -31,7 +30,7 @@ impl Added {
         let ladder = no_ladder.clone().id(LADDER).long(LADDER).conflicts_with(NO_LADDER);
         let fuzz = fuzz.mut_args(|arg| match arg.get_id().as_str() {
             "reference" => arg.action(ArgAction::Append),
-            "variant" => arg.value_parser(released_variant),
+            "variant" => arg.value_parser(|name: &str| variant_named(name).map(|(variant, _)| variant)),
             _ => arg,
         });
         fuzz.arg(ladder.help("Give a variant of the paper the fork servers and short limits of the default search")).arg(
@@ -67,14 +66,6 @@ impl Added {
         let first = all.iter().position(|name| name != model_search::NAME).map(|place| all.remove(place));
         Ok((first, all))
     }
-}
-
-/// The variant of this name, or the one that it builds on.
-fn released_variant(name: &str) -> Result<Variant, String> {
-    if named(name).is_some() {
-        return Ok(Variant::Diverse);
-    }
-    name.parse().map_err(|error| NAMED.iter().fold(format!("{error}, paper"), |text, it| text + ", " + it.name))
 }
 
 /// The screening of the run whose `config.toml` this is; the default for any other file.

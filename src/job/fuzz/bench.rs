@@ -124,7 +124,7 @@ impl Evaluate for Bench {
             target,
             references,
             rungs,
-            unknown_counts: self.unknown_counts,
+            has_versions: self.unknown_counts,
             compares_work: self.compares_work,
             account: &self.account,
             observe: &self.evaluator.observe,

@@ -44,6 +44,15 @@ pub(crate) struct Asked<'a> {
     pub(crate) reserve: Reserve,
 }
 
+impl Asked<'_> {
+    /// With the defaults of a user's new run. A run that is resumed goes on as it began.
+    pub(crate) fn with_defaults(mut self) -> Self {
+        self.screening.chooses_variant = self.settings.variant.is_none();
+        let defaults = self.settings.unless_told();
+        Asked { settings: self.settings.or(defaults), ..self }
+    }
+}
+
 /// An error as the cause that it is, which the exit code depends on.
 pub(crate) fn cause(error: CampaignError) -> anyhow::Error {
     match error {
@@ -130,6 +139,8 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
         None => Vec::new(),
     };
     let (notes, lines, environment) = (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));
+    let counts_work = [&roles.target, &roles.reference].iter().all(|it| it.statistics_question().is_some());
+    let (variant, objectives) = (screening.variant(&config, counts_work)?, screening.objectives.clone());
     let further_references = roles.further_names(&screening.further_references);
     let bench = Bench::new(roles, &config, jobs)?;
     let mut store = Store::new(out, bench.session.setting());
@@ -140,8 +151,9 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     let unknown_counts = has_ladder && store.setting().has_versions;
     let ranks_by_difference = has_ladder && config.variant.needs().reference && !config.variant.is_frugal();
     let screening = Screening {
-        variant: screening.variant.map(|it| it.name.to_owned()),
-        compares_work: screening.variant.map_or(ranks_by_difference, |it| it.compares_work),
+        variant: variant.map(|it| it.name.to_owned()),
+        objectives: screening.objective_names(),
+        compares_work: variant.map_or(ranks_by_difference, |it| it.compares_work),
         further_references,
         small_slots,
         small_skipped: earlier.small_scripts,
@@ -176,7 +188,7 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     ground.setup(bench.source(), |setup| {
         let texts = seeds::texts(&seeds);
         let recorder = Recorder::create(directory, &config, &environment, &lines, &texts)?;
-        Campaign::new(setup, recorder).examined_by(&bench.session).run().map_err(cause)
+        Campaign::new(setup, recorder).with_objectives(&objectives).examined_by(&bench.session).run().map_err(cause)
     })
 }
 
@@ -202,6 +214,7 @@ pub(crate) fn resume(
     let directory = RunDirectory::open(root)?;
     let as_begun = read_screening(root)?;
     screening.check_same_as(&as_begun)?;
+    screening.check_objectives(&as_begun)?;
     let roles = Roles::find(&config, &as_begun.further_references, profiles, interrupt)?;
     warn_of_inherited_limits(&config, console);
     roles.check_same_as(&environment)?;
@@ -234,7 +247,7 @@ pub(crate) fn resume(
             None
         });
         let campaign = Campaign::resumed(setup, recorder, checkpoint.as_ref()).map_err(cause)?;
-        campaign.examined_by(&bench.session).run().map_err(cause)
+        campaign.with_objectives(&screening.objectives).examined_by(&bench.session).run().map_err(cause)
     })
 }
 
@@ -252,6 +265,7 @@ pub(crate) fn replay(
     let seeds = seeds::parse_recorded(&texts)?;
     let log = ObservationLog::read(&root.join(names::OBSERVATIONS).join(OBSERVATION_LOG))?;
     let screening = read_screening(root)?;
+    ScreeningAsked::default().check_objectives(&screening)?;
     let directory = RunDirectory::create(out)?;
     Journal::open(&directory)?;
     write_screening(&directory, &screening)?;

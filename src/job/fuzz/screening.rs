@@ -2,11 +2,12 @@
 
 use anyhow::ensure;
 
-use crate::campaign::preset::Named;
+use crate::campaign::Objective;
+use crate::campaign::preset::{Named, WORK};
 use crate::config::{Config, ConfigError, Screening, is_another};
 use crate::generator::{self, graded};
 use crate::oracle::model_search;
-use crate::search::Variant;
+use crate::search::{Strategy, Variant};
 
 /// What is asked. The default is what experiments get, whose arms must be measured alike.
 #[derive(Clone, Debug, Default)]
@@ -18,6 +19,9 @@ pub(crate) struct ScreeningAsked {
     /// Whether the other variants use the ladder too.
     pub(crate) ladder_for_all: bool,
     pub(crate) variant: Option<&'static Named>,
+    /// Whether the user named no variant, so that the run chooses one for its solvers.
+    pub(crate) chooses_variant: bool,
+    pub(crate) objectives: Vec<Objective>,
 }
 
 impl ScreeningAsked {
@@ -51,6 +55,36 @@ impl ScreeningAsked {
         );
         ensure!(config.generator != graded::SEEDS || config.seeds.is_some(), "--generator seeds needs --seeds");
         Ok(has_ladder)
+    }
+
+    /// The variant of a new run, if the released type cannot name it. `counts_work` says whether both solvers do.
+    ///
+    /// # Errors
+    /// Added objectives that the search would ignore.
+    pub(super) fn variant(&self, config: &Config, counts_work: bool) -> anyhow::Result<Option<&'static Named>> {
+        let breeds = self.ladder && !graded::is_scheduled(&config.generator);
+        let prefers_work = self.chooses_variant && breeds && (counts_work || !self.objectives.is_empty());
+        let named = self.variant.or(prefers_work.then_some(&WORK));
+        ensure!(
+            self.objectives.is_empty()
+                || named.map_or(config.variant.strategy() == Strategy::Nsga2, |it| it.compares_work),
+            "this variant or generator does not breed by objectives, so it cannot take further ones: use the default of both"
+        );
+        Ok(named)
+    }
+
+    pub(super) fn objective_names(&self) -> Vec<String> {
+        self.objectives.iter().map(|it| it.name.clone()).collect()
+    }
+
+    /// Refuses to resume or replay a run with other objectives than it began with.
+    pub(super) fn check_objectives(&self, run: &Screening) -> anyhow::Result<()> {
+        ensure!(
+            self.objective_names() == run.objectives,
+            "the run began with the added objectives {:?}, and goes on only with the same: resume it from the program that began it",
+            run.objectives
+        );
+        Ok(())
     }
 
     /// Refuses what would change a run that is resumed.

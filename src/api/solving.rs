@@ -1,0 +1,28 @@
+//! Single runs of a solver, for properties of a reduction.
+
+use std::time::Duration;
+
+use crate::evaluate::time;
+use crate::job::solvers::provided;
+use crate::smtlib::script::Script;
+use crate::solver::answer::Answer;
+use crate::solver::installed::Solver;
+use crate::solver::process::Interrupt;
+use crate::solver::provision::{Cache, known_profiles};
+
+/// The solver of this name, as the command line takes it: `z3@5.4.2`, or `./build/z3`. A released solver that is not in the
+/// cache folder is downloaded first.
+///
+/// # Errors
+/// The name is unknown, or the solver cannot be installed or does not work.
+pub fn find_solver(name: &str) -> anyhow::Result<Solver> {
+    provided(&name.parse()?, &known_profiles(None, &Cache::locate()?)?, &Interrupt::new())
+}
+
+/// Runs `solver` on `script` for at most `limit` of CPU time. A timeout, a crash and a refusal are answers too.
+///
+/// # Errors
+/// The machine could not start the solver.
+pub fn solve(script: &Script, solver: &Solver, limit: Duration) -> anyhow::Result<Answer> {
+    Ok(time(script, solver, limit, &Interrupt::new())?.answer)
+}
