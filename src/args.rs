@@ -25,7 +25,7 @@ Exit codes:
 #[derive(Debug, Parser)]
 #[command(name = "mulstringfuzz", version, after_help = EXIT_CODES, propagate_version = true)]
 pub struct Cli {
-    /// Say more on standard error (-v: what is done; -vv: every solver run)
+    /// Log more to standard error (-v: each step; -vv: every solver run)
     #[arg(short, long, action = ArgAction::Count, global = true, help_heading = "General")]
     pub verbose: u8,
 
@@ -33,51 +33,51 @@ pub struct Cli {
     #[arg(short, long, global = true, help_heading = "General", conflicts_with = "verbose")]
     pub quiet: bool,
 
-    /// What to do.
+    /// The subcommand.
     #[command(subcommand)]
     pub verb: Verb,
 }
 
-/// The verbs.
+/// The subcommands.
 #[derive(Debug, Subcommand)]
 pub enum Verb {
-    /// Get and build solvers
+    /// Download and build solvers
     Setup(cmd::setup::SetupArgs),
-    /// List the solver profiles with version and health
+    /// List the known solvers and check that they work
     Solvers(cmd::solvers::SolversArgs),
-    /// Search for scripts that are slow for the target and quick for the reference
+    /// Find scripts that are slow for the target, quick for the reference
     Fuzz(cmd::fuzz::FuzzArgs),
-    /// Search for wrong answers, models that do not hold, and crashes
+    /// Find wrong answers, invalid models and crashes
     Hunt(cmd::hunt::HuntArgs),
-    /// Compare ways to search: many runs, statistics, the papers' tables
+    /// Compare search variants and reproduce the papers' tables
     Experiment(cmd::experiment::ExperimentArgs),
-    /// Print the objectives of given scripts
+    /// Print the search objectives of scripts
     Evaluate(cmd::evaluate::EvaluateArgs),
-    /// Say why a script is slow: where the time goes, and how it grows
+    /// Show where a slow script's time goes, and how it grows
     Explain(cmd::explain::ExplainArgs),
-    /// Print how alike the traces of two scripts are
+    /// Print the trace similarity of two scripts
     Similarity(cmd::similarity::SimilarityArgs),
-    /// Shrink a script while a property holds
+    /// Reduce a script while a property holds
     Reduce(cmd::reduce::ReduceArgs),
-    /// Reduce, cluster, confirm and explain what runs found
+    /// Reduce, deduplicate, confirm and explain slow scripts
     Triage(cmd::triage::TriageArgs),
     /// Run the same scripts on many versions of a solver
     Matrix(cmd::matrix::MatrixArgs),
-    /// Say where runs and hunts stand, also while they go on
+    /// Show the progress of runs and hunts, finished or not
     Status(cmd::status::StatusArgs),
-    /// Write an HTML page with plots about runs or an experiment
+    /// Write an HTML report with plots on runs or an experiment
     Report(cmd::report::ReportArgs),
-    /// Make fresh scripts
+    /// Generate scripts
     Generate(cmd::generate::Args),
-    /// Make mutants of a script
+    /// Mutate a script
     Mutate(cmd::mutate::Args),
     /// Parse and sort-check scripts
     Check(cmd::check::Args),
-    /// Print a script in a dialect
+    /// Convert a script to another SMT-LIB dialect
     Convert(cmd::convert::Args),
     /// Evaluate a script's assertions under a model, without a solver
     Eval(cmd::eval::Args),
-    /// Print completions for a shell
+    /// Print shell completions
     Completions(cmd::completions::Args),
     /// Write the manual pages
     Manual(cmd::manual::Args),

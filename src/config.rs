@@ -73,7 +73,7 @@ pub enum ConfigError {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, clap::ValueEnum)]
 #[serde(rename_all = "kebab-case")]
 pub enum CoverageMode {
-    /// Everybody of a generation is scored against the archive as it stood when the generation began.
+    /// All individuals of a generation are scored against the archive as it was at the start of that generation.
     #[default]
     Snapshot,
     /// As printed in the paper: the archive is updated after each individual, in slot order.
@@ -95,14 +95,14 @@ pub enum Rescore {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, clap::ValueEnum)]
 #[serde(rename_all = "kebab-case")]
 pub enum Mutators {
-    /// What the variant has: the paper's seven operators, or `StringFuzz`'s
+    /// The variant's own mutations: the paper's seven operators, or `StringFuzz`'s
     #[default]
     Variant,
-    /// `TypeFuzz`: an expression gives way to an operator over expressions of the script
+    /// `TypeFuzz`: replace an expression with an operator applied to expressions of the script
     Typefuzz,
-    /// `OpFuzz`: an operator gives way to another one over the same arguments
+    /// `OpFuzz`: replace an operator with another that takes the same arguments
     Opfuzz,
-    /// `FuzzChick`: an expression gives way to another one of the script
+    /// `FuzzChick`: replace an expression with another from the script
     Fuzzchick,
     /// `TypeFuzz`, `OpFuzz` and `FuzzChick`, drawn for each mutation
     Mixed,
@@ -201,7 +201,7 @@ pub struct Stop {
     pub stagnation: Option<u32>,
 }
 
-/// Confirmation of defects during the run (design §4.3).
+/// Confirmation of defects during the run.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Confirm {
     /// Whether candidates are confirmed at all.

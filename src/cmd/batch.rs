@@ -9,20 +9,20 @@ use clap::Subcommand;
 use crate::job::batch::Batch;
 use crate::number::positive;
 
-/// Arguments of the verbs that make many scripts. They may stand before and behind the kind or strategy.
+/// Arguments of the subcommands that make many scripts. They may come before or after the kind or strategy.
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "Scripts")]
 pub(super) struct BatchArgs {
-    /// How many scripts
+    /// Number of scripts
     #[arg(short = 'n', long, default_value = "1", global = true, value_parser = positive::<NonZeroUsize>)]
     count: NonZeroUsize,
-    /// An empty or new folder for the scripts, 000001.smt2 and so on [default: standard output, with (reset) between]
+    /// An empty or new folder for the scripts, 000001.smt2 and so on [default: standard output, separated by (reset)]
     #[arg(long, short, global = true)]
     out: Option<PathBuf>,
-    /// The seed: equal seeds give equal scripts, whatever --jobs is
+    /// The random seed. The same seed gives the same scripts, whatever --jobs is
     #[arg(long, default_value_t = 0, global = true)]
     seed: u64,
-    /// Threads
+    /// Number of threads
     #[arg(long, short, default_value = "1", global = true, value_parser = positive::<NonZeroUsize>)]
     jobs: NonZeroUsize,
 }

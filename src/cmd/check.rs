@@ -20,17 +20,17 @@ Examples:
   mulstringfuzz check a.smt2 benchmarks
   mulstringfuzz generate strings | mulstringfuzz check -";
 
-/// Parse and sort-check scripts: silent on success, every error with file, line and column otherwise.
+/// Parse and sort-check scripts. Prints nothing on success, and otherwise every error with its file, line and column.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     /// Scripts, or folders of scripts, searched recursively; - is standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// How string literals are read: smtlib-2.0, smtlib-2.5 or smtlib-2.6 [default: found out from each script]
+    /// How string literals are read: smtlib-2.0, smtlib-2.5 or smtlib-2.6 [default: detected for each script]
     #[arg(long)]
     dialect: Option<Dialect>,
-    /// Further operators, in the syntax of the built-in theory files
+    /// A file with more operators, in the syntax of the built-in theory files
     #[arg(long, value_name = "FILE")]
     theory: Vec<PathBuf>,
     /// Stop reading a script after this many errors

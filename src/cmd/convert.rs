@@ -19,8 +19,8 @@ Examples:
   mulstringfuzz convert --dialect smtlib-2.5 a.smt2 --out old.smt2
   mulstringfuzz convert --dialect smtlib-2.6 --from smtlib-2.5 - < old.smt2";
 
-/// Print a script in another dialect: operators, regular-expression loops and string escapes are translated; what the
-/// tool does not know is kept as it is written.
+/// Print a script in another dialect: operators, regular-expression loops and string escapes are translated; unknown
+/// constructs are copied unchanged.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
@@ -30,10 +30,10 @@ pub struct Args {
     /// The dialect to print: smtlib-2.0, smtlib-2.5 or smtlib-2.6
     #[arg(long)]
     dialect: Dialect,
-    /// How the script's string literals are read [default: found out from the script]
+    /// How the script's string literals are read [default: detected from the script]
     #[arg(long, value_name = "DIALECT")]
     from: Option<Dialect>,
-    /// Further operators, in the syntax of the built-in theory files
+    /// A file with more operators, in the syntax of the built-in theory files
     #[arg(long, value_name = "FILE")]
     theory: Vec<PathBuf>,
     /// Write to this file instead of standard output; for a folder of scripts, to this new folder

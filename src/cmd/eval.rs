@@ -19,17 +19,18 @@ pub struct Args {
     /// The script; - is standard input
     #[arg(value_name = "FILE")]
     file: PathBuf,
-    /// What a solver printed for (get-model) or (get-value …); - is standard input
+    /// A solver's output for (get-model) or (get-value …); - is standard input
     #[arg(long, value_name = "FILE", required_unless_present = "search")]
     model: Option<PathBuf>,
-    /// Search for a model among small values, and print sat with it, or unknown; always unknown with functions,
-    /// floating-point numbers, datatypes or several questions
+    /// Search small values for a model. Prints sat and the model, or unknown. The result is always unknown for scripts
+    /// with functions, floating-point numbers, datatypes or several queries
     #[arg(long, conflicts_with_all = ["model", "json", "dialect"])]
     search: bool,
-    /// How the model's string literals are read: smtlib-2.5 or smtlib-2.6 [default: found out from both texts]
+    /// How the model's string literals are read: smtlib-2.5 or smtlib-2.6 [default: detected from the script and the
+    /// model]
     #[arg(long)]
     dialect: Option<Dialect>,
-    /// Further operators, in the syntax of the built-in theory files
+    /// A file with more operators, in the syntax of the built-in theory files
     #[arg(long, value_name = "FILE")]
     theory: Vec<PathBuf>,
     /// Print values and evidence as JSON, on standard output

@@ -23,8 +23,9 @@ Examples:
 
 /// Print the objectives of scripts: runtime difference, coverage reward against an empty archive, complexity.
 ///
-/// Seconds are those that were measured, the limit at most: a dash (null in JSON) stands where a solver refuses the script or is
-/// killed, for which the runtime difference charges what nobody measured. After Ctrl-C the scripts that are finished are printed.
+/// Times are measured CPU seconds, capped at the limit. A dash (null in JSON) means that the solver refused the script
+/// or was killed; the runtime difference then uses a penalty instead of a measured time. After Ctrl-C, the results of
+/// the finished scripts are printed.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct EvaluateArgs {
@@ -34,7 +35,7 @@ pub struct EvaluateArgs {
     /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME"
     #[arg(long, value_name = "SOLVER", default_value = "z3str3", help_heading = "Solvers")]
     pub target: SolverSpec,
-    /// The solver that it is compared with
+    /// The reference solver, which the target is compared with
     #[arg(long, value_name = "SOLVER", default_value = "cvc4", help_heading = "Solvers")]
     pub reference: SolverSpec,
     /// The instrumented build of the target [default: NAME-gcov at the target's version]
@@ -46,16 +47,16 @@ pub struct EvaluateArgs {
     /// CPU time of the run that yields coverage and trace [default: the limit]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = "Limits")]
     pub observe_limit: Option<Duration>,
-    /// The target's own, repeatable limit of that run, in its own units (Z3: rlimit); 0 for none [default: what it
-    /// usually reaches within --observe-limit]
+    /// A deterministic resource limit for that run, in the target's own units (Z3: rlimit); 0 for none [default: what
+    /// it usually reaches within --observe-limit]
     #[arg(long, value_name = "N", help_heading = "Limits")]
     pub observe_soft_limit: Option<u64>,
     /// Run each FILE once more, without a trace, and write its .gcda files to DIR/NAME, with links to their .gcno
     /// files, for gcov, lcov and gcovr
     #[arg(long, value_name = "DIR", conflicts_with = "no_coverage", help_heading = "Output")]
     pub gcda: Option<PathBuf>,
-    /// Run each FILE once more, without a trace, and print how many of the target's lines, functions and branches all
-    /// of them cover together (with --json, as the last object of the array)
+    /// Run each FILE once more, without a trace, and print how many of the target's lines, functions and branches the
+    /// files cover together (with --json, as the last object of the array)
     #[arg(long, conflicts_with = "no_coverage", help_heading = "Output")]
     pub totals: bool,
     /// Do not measure coverage; no instrumented solver is needed
@@ -67,7 +68,7 @@ pub struct EvaluateArgs {
     /// The random seed of the target [default: its own]
     #[arg(long, value_name = "N", help_heading = "Solvers")]
     pub seed: Option<u32>,
-    /// A file of further solver profiles
+    /// A file with more solver profiles
     #[arg(long, value_name = "FILE", help_heading = "Solvers")]
     pub profiles: Option<PathBuf>,
     /// Print the result as JSON: one array, one object per file

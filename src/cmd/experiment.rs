@@ -25,7 +25,7 @@ Examples:
   mulstringfuzz experiment status
   mulstringfuzz experiment tables --format latex";
 
-/// Compare ways to search: many runs, statistics, the papers' tables.
+/// Compare search variants and reproduce the papers' tables.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct ExperimentArgs {
@@ -37,18 +37,18 @@ pub struct ExperimentArgs {
 /// What to do with an experiment.
 #[derive(Clone, Debug, clap::Subcommand)]
 pub enum Action {
-    /// Run what is not finished of an experiment; interrupted, it goes on where it was
+    /// Run an experiment, or resume an interrupted one
     Run(Box<run::RunArgs>),
-    /// Say where an experiment stands
+    /// Show the progress of an experiment
     Status(status::StatusArgs),
-    /// Print the tables of what is finished
+    /// Print the tables for the finished runs
     Tables(tables::TablesArgs),
-    /// Take an experiment's jobs out of a cluster's queue; what they recorded stays
+    /// Cancel an experiment's cluster jobs; their recorded results are kept
     Cancel(slurm::CancelArgs),
-    /// Run one task of an experiment: what `run` and cluster jobs call
+    /// Run one task of an experiment; `run` and cluster jobs call this
     #[command(hide = true)]
     Task(task::TaskArgs),
-    /// Succeed if a script shows a defect: what reducers of others are given as a test
+    /// Succeed if a script shows a defect; external reducers use this as their test
     #[command(hide = true)]
     Shows(shows::ShowsArgs),
 }
@@ -62,13 +62,13 @@ const DEFAULT_SCALE: &str = "workstation";
 /// Which experiment is meant.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Which {
-    /// A built-in experiment, the file of a specification, or an experiment's folder.
+    /// A built-in experiment, a specification file, or an experiment's folder.
     #[arg(value_name = "SPEC", help = spec_help())]
     pub spec: Option<PathBuf>,
-    /// Its scale, one of those in the specification
+    /// The scale to use, as named in the specification
     #[arg(long, value_name = "SCALE", default_value = DEFAULT_SCALE)]
     pub scale: String,
-    /// Its folder [default: runs/NAME-SCALE]
+    /// The experiment's folder [default: runs/NAME-SCALE]
     #[arg(long, short, value_name = "DIR")]
     pub out: Option<PathBuf>,
 }

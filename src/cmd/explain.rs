@@ -20,7 +20,7 @@ Examples:
   mulstringfuzz explain slow.smt2 --against fast.smt2 --out explained
   mulstringfuzz explain slow.smt2 --target z3@5.4.1 --reference cvc5@1.4.2 --budget 5m";
 
-/// Say why a script is slow: the functions and lines of the target where the time goes, and how it grows with the
+/// Explain why a script is slow: the functions and lines of the target where the time goes, and how it grows with the
 /// lengths of strings, with integers, and with more assertions or arguments.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
@@ -46,11 +46,11 @@ pub struct ExplainArgs {
     /// CPU time of each run that counts lines
     #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration, help_heading = "Limits")]
     pub observe_limit: Duration,
-    /// The target's own limit of those runs, in its own units (Z3: rlimit), which makes counts repeatable; 0 for none,
-    /// because such a limit may end the run before the time is spent
+    /// A resource limit for those runs, in the target's own units (Z3: rlimit). It makes counts repeatable, but may end
+    /// a run early; 0 for none
     #[arg(long, value_name = "N", default_value_t = 0, help_heading = "Limits")]
     pub observe_soft_limit: u64,
-    /// CPU time of all runs on scaled copies together
+    /// Total CPU time of the runs on scaled copies
     #[arg(long, value_name = "TIME", default_value = "60s", value_parser = parse_duration, help_heading = "Limits")]
     pub budget: Duration,
     /// Dimensions to measure at once
@@ -59,7 +59,7 @@ pub struct ExplainArgs {
     /// The random seed of the target [default: its own]
     #[arg(long, value_name = "N", help_heading = "Solvers")]
     pub seed: Option<u32>,
-    /// A file of further solver profiles
+    /// A file with more solver profiles
     #[arg(long, value_name = "FILE", help_heading = "Solvers")]
     pub profiles: Option<PathBuf>,
     /// Write explanation.md, flamegraph.svg, growth.svg and growth.csv to this folder

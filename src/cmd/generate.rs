@@ -27,7 +27,7 @@ pub struct Args {
     kind: Kind,
     #[command(flatten)]
     batch: BatchArgs,
-    /// How to spell them: smtlib-2.5 uses what Z3 4.8.10 and CVC4 1.6 both accept, smtlib-2.6 the standard's operators
+    /// The output dialect: smtlib-2.5 uses what Z3 4.8.10 and CVC4 1.6 both accept, smtlib-2.6 the standard's operators
     #[arg(long, default_value_t = Dialect::SmtLib25, global = true)]
     dialect: Dialect,
 }
@@ -41,7 +41,7 @@ enum Kind {
     Swarm,
     /// All small scripts of a logic, those with the fewest symbols first
     Small {
-        /// What they are about; the logic follows from it
+        /// The theory to generate, which determines the logic
         #[arg(long, value_name = "NAME", default_value = STRINGS, value_parser = PossibleValuesParser::new(names()))]
         generator: String,
         /// Leave out scripts with a known defect: a file of patterns, or an earlier run or triage; may be repeated
@@ -58,7 +58,7 @@ enum Kind {
     StringfuzzEquality(Equality),
     /// StringFuzz: one variable in regular languages
     StringfuzzRegex(Regex),
-    /// StringFuzz: random characters, which are no script, to test a solver's parser
+    /// StringFuzz: random characters, to test a solver's parser
     StringfuzzRandomText(RandomText),
     /// StringFuzz: random terms over its operators; always well-sorted
     StringfuzzRandomAst(RandomAst),
@@ -74,28 +74,28 @@ struct StringsArgs {
     /// Variables of each sort
     #[arg(long, value_parser = clap::value_parser!(u32).range(0..=1000))]
     variables: Option<u32>,
-    /// Assertions
+    /// Number of assertions
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=100_000))]
     assertions: Option<u32>,
-    /// How deep an assertion may nest operators
+    /// Maximum nesting depth of an assertion
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=12))]
     depth: Option<u32>,
-    /// How likely a leaf is a literal
+    /// Probability that a leaf is a literal
     #[arg(long, value_parser = probability)]
     literal_probability: Option<f64>,
     /// The length of a random string literal
     #[arg(long, value_parser = clap::value_parser!(u32).range(0..=100_000))]
     string_length: Option<u32>,
-    /// How likely a string literal is shorter than that
+    /// Probability that a string literal is shorter than that
     #[arg(long, value_parser = probability)]
     short_string_probability: Option<f64>,
-    /// How likely a string literal is a piece of another
+    /// Probability that a string literal is a substring of another
     #[arg(long, value_parser = probability)]
     related_string_probability: Option<f64>,
     /// The largest numeral
     #[arg(long)]
     maximum_integer: Option<u32>,
-    /// How many times as often as another an operator of the string theory is drawn
+    /// The weight of string operators relative to other operators
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=100))]
     string_weight: Option<u32>,
 }

@@ -10,11 +10,11 @@ use crate::solver::process::Interrupt;
 
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Guard {
-    /// Test a solver on known defects: exit code 0 if it answers all correctly and in time, else 1
+    /// Test a solver on known defects; exit with 1 if any test fails
     Regress(Regress),
     /// Find the first bad release or commit of each defect
     Bisect(Bisect),
-    /// Write defects as regression tests of Z3's or cvc5's suite
+    /// Export defects as regression tests for Z3 or cvc5
     Export(Export),
 }
 

@@ -36,8 +36,8 @@ const QUESTIONS: &str = "What to ask";
 const STOP: &str = "When to stop";
 const OUTPUT: &str = "Output";
 
-/// Make instances of seeds, ask solvers about them, and report who is wrong: DIR/findings/NNN has each defect with its
-/// smallest instance, the evidence and the commands.
+/// Generate instances from seed scripts, run solvers on them, and report wrong answers, invalid models and crashes.
+/// DIR/findings/NNN holds each defect with its reduced script, the evidence and the commands.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
@@ -45,46 +45,47 @@ pub struct HuntArgs {
     /// A solver: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME"; may be repeated
     #[arg(long = "solver", value_name = "SOLVER", required_unless_present_any = ["resume", "print_lists"], help_heading = SOLVERS)]
     pub solvers: Vec<SolverSpec>,
-    /// A file with sets of options for solvers, by name; one of a solver's sets is drawn for each instance
+    /// A file with option sets for each solver, by name. One set is drawn for each instance
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
     pub options: Option<PathBuf>,
-    /// The share of instances on which a solver whose profile lists tactics (Z3) is asked by (check-sat-using TACTIC);
-    /// STORM's published tool has one half
+    /// The share of instances that use (check-sat-using TACTIC), for solvers whose profile lists tactics (Z3). STORM's
+    /// published tool uses 0.5
     #[arg(long, value_name = "SHARE", default_value_t = 0.0, value_parser = crate::generator::parameters::probability, help_heading = SOLVERS)]
     pub check_sat_using: f64,
-    /// A file that describes further solvers
+    /// A file with more solver profiles
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
     pub profiles: Option<PathBuf>,
     /// Scripts and folders of scripts, searched recursively
     #[arg(long, short = 'i', value_name = "PATH", num_args = 1.., help_heading = QUESTIONS)]
     pub seeds: Vec<PathBuf>,
-    /// What to make of the seeds
+    /// How instances are generated from the seeds
     #[arg(long, value_enum, default_value_t = StrategyName::Storm, help_heading = QUESTIONS)]
     pub strategy: StrategyName,
-    /// Use the seeds in a random order, which --seed decides, instead of by name
+    /// Use the seeds in a random order determined by --seed, instead of by name
     #[arg(long, help_heading = QUESTIONS)]
     pub shuffle: bool,
-    /// Take this solver's model of each seed, or of its negation, as the first assignment (STORM); its truth is still
-    /// computed
+    /// Take this solver's model of each seed, or of its negation, as the first assignment (STORM); truth values are
+    /// still computed by the built-in evaluator
     #[arg(long, value_name = "SOLVER", help_heading = QUESTIONS)]
     pub models_from: Option<SolverSpec>,
-    /// CPU time of each run. Without it, STORM gives slower instances up early [default: up to 2s for STORM, 8s for mutants, else 2s]
+    /// CPU time of each run. Without it, STORM stops slow instances early [default: up to 2s for STORM, 8s for mutants,
+    /// else 2s]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = QUESTIONS)]
     pub limit: Option<Duration>,
-    /// The random seed: equal seeds give equal instances, whatever --jobs is
+    /// The random seed. The same seed gives the same instances, whatever --jobs is
     #[arg(long, value_name = "SEED", default_value_t = 0, help_heading = QUESTIONS)]
     pub seed: u64,
-    /// Instances to ask about at once
+    /// Instances to run at once
     #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = QUESTIONS)]
     pub jobs: NonZeroUsize,
-    /// Stop after N instances; a resumed hunt counts all of them [default: 1000]
+    /// Stop after N instances; on --resume, earlier instances count too [default: 1000]
     #[arg(short = 'n', long, value_name = "N", help_heading = STOP)]
     pub instances: Option<u64>,
-    /// Make no new instance after this much CPU time of the solvers, minimising included; a resumed hunt counts all of
-    /// it
+    /// Stop generating instances after this much solver CPU time, including reduction; on --resume, earlier time counts
+    /// too
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
     pub budget: Option<Duration>,
-    /// Stop after this wall time, such as 10m or 24h, whatever is going on; a resumed hunt counts all of it
+    /// Stop after this wall time, such as 10m or 24h, even during a reduction; on --resume, earlier time counts too
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
     pub time: Option<Duration>,
     /// Stop at the first defect of this kind
@@ -93,16 +94,16 @@ pub struct HuntArgs {
     /// A folder for the findings; must not exist
     #[arg(long, short, value_name = "DIR", required_unless_present_any = ["resume", "print_lists"], help_heading = OUTPUT)]
     pub out: Option<PathBuf>,
-    /// Continue the hunt in DIR; only when to stop may change
+    /// Continue the hunt in DIR; only the stop conditions may change
     #[arg(long, value_name = "DIR", conflicts_with_all = FIXED_ON_RESUME, help_heading = OUTPUT)]
     pub resume: Option<PathBuf>,
-    /// How to make the instances of findings small
+    /// How to reduce findings
     #[arg(long, value_enum, default_value_t = Minimise::Both, help_heading = OUTPUT)]
     pub minimise: Minimise,
-    /// A file of texts: messages of crashes, outputs to ignore, known findings; see --print-lists
+    /// A file that lists crash messages, outputs to ignore and known findings; see --print-lists
     #[arg(long, value_name = "FILE", help_heading = OUTPUT)]
     pub lists: Option<PathBuf>,
-    /// Print the messages that count as a crash, for all solvers and for single ones, as a file for --lists
+    /// Print the messages that count as a crash, in general and per solver, in the format of --lists
     #[arg(long, help_heading = OUTPUT)]
     pub print_lists: bool,
     /// Exit with code 1 if a defect is found

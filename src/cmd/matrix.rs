@@ -23,8 +23,8 @@ Examples:
   # all findings of a hunt: wrong answers and models
   mulstringfuzz matrix hunts/storm --answers --solver cvc5@1.0.3 --solver cvc5@1.4.2 --out versions";
 
-/// Run the same scripts on many solvers, mostly versions of one: on which are they slow, or wrong, since when and until
-/// when? Solvers that are not there are got first.
+/// Run the same scripts on many solvers, usually versions of one, to see which are slow or wrong. Missing solvers are
+/// installed first.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct MatrixArgs {
@@ -34,7 +34,7 @@ pub struct MatrixArgs {
     /// A solver: "NAME OPTION…", "NAME@VERSION OPTION…", or the path of an executable; repeat it, from old to new
     #[arg(long = "solver", value_name = "SOLVER", required = true, help_heading = "Solvers")]
     pub solvers: Vec<SolverSpec>,
-    /// Judge answers and models, as `hunt` does, instead of times: a solver is bad if it is wrong or crashes. A
+    /// Check answers and models, as `hunt` does, instead of times. A solver fails if it is wrong or crashes. A
     /// finding's assignment.smt2 shows that its script is satisfiable
     #[arg(long)]
     pub answers: bool,
@@ -52,7 +52,7 @@ pub struct MatrixArgs {
     /// The random seed of each solver [default: its own]
     #[arg(long, value_name = "N", help_heading = "Solvers")]
     pub seed: Option<u32>,
-    /// A file of further solver profiles
+    /// A file with more solver profiles
     #[arg(long, value_name = "FILE", help_heading = "Solvers")]
     pub profiles: Option<PathBuf>,
     /// Print the result as JSON

@@ -32,7 +32,7 @@ pub struct Args {
     strategy: Strategy,
     #[command(flatten)]
     batch: BatchArgs,
-    /// The dialect of the file and of the mutants [default: as the file looks]
+    /// The dialect of the file and of the mutants [default: detected from the file]
     #[arg(long, global = true)]
     dialect: Option<Dialect>,
 }
@@ -44,13 +44,13 @@ enum Strategy {
     Mulstringfuzz(SevenOperators),
     /// StringFuzz's transformers
     Stringfuzz(Pipeline),
-    /// STORM: scripts of the file's parts that one known assignment satisfies
+    /// STORM: recombine the file's subformulas so that a known assignment satisfies the result
     Storm(StormMutants),
-    /// TypeFuzz: an expression gives way to an operator over expressions of the file
+    /// TypeFuzz: replace an expression with an operator applied to expressions of the file
     Typefuzz(Mutants),
-    /// OpFuzz: an operator gives way to another one over the same arguments
+    /// OpFuzz: replace an operator with another that takes the same arguments
     Opfuzz(Mutants),
-    /// FuzzChick: an expression gives way to another one of the file
+    /// FuzzChick: replace an expression with another from the file
     Fuzzchick(Mutants),
     /// TypeFuzz, OpFuzz and FuzzChick, drawn for each step
     Mixed(Mutants),
@@ -63,7 +63,7 @@ enum Strategy {
 struct SevenOperators {
     /// A script, or with --out a folder of scripts; - is standard input
     file: PathBuf,
-    /// How many mutations each mutant gets, one after the other
+    /// Number of successive mutations per mutant
     #[arg(long, default_value = "1", value_parser = positive::<NonZeroUsize>)]
     rounds: NonZeroUsize,
 }
@@ -73,7 +73,7 @@ struct SevenOperators {
 struct Pipeline {
     /// A script, or with --out a folder of scripts; - is standard input
     file: PathBuf,
-    /// What to do; given several times, one after the other [default: a random one for each mutant]
+    /// The transformer to apply; repeat the option to apply several in order [default: a random one for each mutant]
     #[arg(long = "transformer", value_parser = PossibleValuesParser::new(stringfuzz::NAMES))]
     transformers: Vec<String>,
     #[command(flatten)]
@@ -97,7 +97,7 @@ struct Mutants {
     /// Use operators that this solver accepts, as NAME or NAME@VERSION; may be repeated [default: those of the standard]
     #[arg(long = "solver", value_name = "SOLVER")]
     solvers: Vec<SolverSpec>,
-    /// A file of further solver profiles
+    /// A file with more solver profiles
     #[arg(long, value_name = "FILE")]
     profiles: Option<PathBuf>,
     #[command(flatten)]

@@ -32,7 +32,7 @@ const KEPT: &str = "What to keep besides";
 const HOW: &str = "How";
 const OUTPUT: &str = "Output";
 
-/// Shrink a script while a property holds. Candidates are judged by runs of the solvers.
+/// Reduce a script while a property holds. Each candidate is checked by running the solvers.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
@@ -47,14 +47,14 @@ pub struct ReduceArgs {
     /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME"
     #[arg(long, value_name = "SOLVER", default_value = "z3str3", help_heading = SOLVERS)]
     pub target: SolverSpec,
-    /// The solver that it is compared with
+    /// The reference solver, which the target is compared with
     #[arg(long, value_name = "SOLVER", default_value = "cvc4", help_heading = SOLVERS)]
     pub reference: SolverSpec,
-    /// With `--keep result`, in place of the reference: a solver to trust; may be repeated. The result keeps that all
-    /// of them agree on sat or unsat, and that the target says the opposite
+    /// A trusted solver that replaces the reference for `--keep result`; may be repeated. On the reduced script, all
+    /// trusted solvers agree on sat or unsat, and the target gives the opposite answer
     #[arg(long, value_name = "SOLVER", conflicts_with = "reference", help_heading = SOLVERS)]
     pub trusted: Vec<SolverSpec>,
-    /// A file of further solver profiles
+    /// A file with more solver profiles
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
     pub profiles: Option<PathBuf>,
     /// CPU time within which the target must not answer; for other properties, of each run [default: 5s; for `crash`,
@@ -65,24 +65,25 @@ pub struct ReduceArgs {
     /// and a half times that, and at most half the limit]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub reference_limit: Option<Duration>,
-    /// CPU time within which the target must not answer the result, in three of three runs; at least the limit, or 0s
-    /// for no such runs [default: twice the limit]
+    /// CPU time within which the target must not answer the reduced script, in three of three runs. Use at least the
+    /// limit, or 0s to skip these runs [default: twice the limit]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub confirm_limit: Option<Duration>,
     /// Stop after N candidates
     #[arg(long, value_name = "N", default_value_t = u64::MAX, hide_default_value = true, help_heading = LIMITS)]
     pub max_tests: u64,
-    /// Try N random seeds of the target, at milestones and at the end, so that the defect does not depend on one
+    /// Try N random seeds of the target, at each full check and at the end, so that the defect does not depend on one
+    /// seed
     #[arg(long, value_name = "N", help_heading = KEPT)]
     pub seeds: Option<u32>,
     /// The number of --seeds on which the target must stay slow, at most as many as on the input [default: three
     /// quarters]
     #[arg(long, value_name = "K", requires = "seeds", help_heading = KEPT)]
     pub robust: Option<u32>,
-    /// What is known already: a file of patterns, or a triage or run that has learned some; may be repeated. The result
-    /// keeps the property without them. Where one occurs in the script, fresh variables replace it first. A pattern is
-    /// a define-fun whose parameters stand for any term; (! x :not-literal) for one with a variable, (! x :literal) for
-    /// one without
+    /// Known defects to avoid: a file of patterns, or a triage or run with learned patterns; may be repeated.
+    /// Occurrences in the script are first replaced by fresh variables, and the reduced script keeps the property
+    /// without them. A pattern is a define-fun whose parameters stand for any term; (! x :not-literal) matches only
+    /// terms with a variable, and (! x :literal) only terms without
     #[arg(long, value_name = "PATH", help_heading = KEPT)]
     pub known: Vec<PathBuf>,
     /// Keep the answer (sat or unsat) of the reference, or of the trusted solvers
@@ -106,9 +107,9 @@ pub struct ReduceArgs {
     /// Candidates to try at once; the result does not depend on it, except by timing
     #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = HOW)]
     pub jobs: NonZeroUsize,
-    /// Write the result to this file, and the best so far while the reduction goes on [default: standard output]. After
-    /// an interrupt, the file holds the smallest script that certainly has the property; a smaller one that may have it
-    /// lies beside it, with the extension .unsure.smt2
+    /// Write the reduced script to this file, which is updated during the reduction [default: standard output]. After
+    /// an interrupt, the file holds the smallest verified script; a smaller, unverified one may be saved beside it with
+    /// the extension .unsure.smt2
     #[arg(long, short, value_name = "FILE", help_heading = OUTPUT)]
     pub out: Option<PathBuf>,
     /// The dialect of the result [default: the target's; with script:CMD, the file's]

@@ -14,7 +14,7 @@ Examples:
   mulstringfuzz report runs/z3                           # runs/z3/report/report.html
   mulstringfuzz report runs/a runs/b --out comparison    # two ways to search, side by side";
 
-/// Write one self-contained HTML page about runs, with all plots as SVG, PNG and CSV beside it.
+/// Write one self-contained HTML report on runs, with all plots as SVG, PNG and CSV beside it.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct ReportArgs {

@@ -26,18 +26,18 @@ Examples:
   mulstringfuzz setup z3 cvc5 bitwuzla     # the newest of each
   mulstringfuzz setup z3-gcov@5.4.1        # an instrumented build, for coverage";
 
-/// Get and build solvers.
+/// Download and build solvers.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct SetupArgs {
-    /// Solvers, as NAME or NAME@VERSION; z3, cvc5 and bitwuzla alone mean their newest release. Without any: z3str3,
-    /// cvc4, z3@5.4.1 and z3str3-gcov
+    /// Solvers, as NAME or NAME@VERSION; z3, cvc5 and bitwuzla alone mean their newest release. The default set is
+    /// z3str3, cvc4, z3@5.4.1 and z3str3-gcov
     #[arg(value_name = "SOLVER")]
     pub solvers: Vec<SolverSpec>,
     /// Leave out the instrumented solver of the default set; its build takes minutes, and only coverage needs it
     #[arg(long)]
     pub no_instrumented: bool,
-    /// A file of further solver profiles
+    /// A file with more solver profiles
     #[arg(long, value_name = "FILE")]
     pub profiles: Option<PathBuf>,
     /// Compilers to run at once [default: all cores]

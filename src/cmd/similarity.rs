@@ -27,7 +27,7 @@ pub struct SimilarityArgs {
     /// A script, or a trace log; - is standard input
     #[arg(value_name = "A")]
     pub first: PathBuf,
-    /// Another of the same kind
+    /// A second script or trace log, of the same kind as the first
     #[arg(value_name = "B")]
     pub second: PathBuf,
     /// The solver whose traces are compared: "NAME OPTION…", "NAME@VERSION OPTION…", or the path of an executable, "./build/z3
@@ -40,13 +40,13 @@ pub struct SimilarityArgs {
     /// Scripts to run at once
     #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>)]
     pub jobs: NonZeroUsize,
-    /// Compare lines without the numbers of ids
+    /// Ignore the numbers in identifiers when comparing lines
     #[arg(long)]
     pub ids: bool,
     /// The random seed of the target [default: its own]
     #[arg(long, value_name = "N")]
     pub seed: Option<u32>,
-    /// A file of further solver profiles
+    /// A file with more solver profiles
     #[arg(long, value_name = "FILE")]
     pub profiles: Option<PathBuf>,
     /// Compare the first N lines of each trace only

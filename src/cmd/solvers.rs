@@ -22,7 +22,7 @@ pub struct SolversArgs {
     /// Solvers, as NAME, NAME@VERSION or the path of an executable [default: all known, each at its default version]
     #[arg(value_name = "SOLVER")]
     pub solvers: Vec<SolverSpec>,
-    /// A file of further solver profiles
+    /// A file with more solver profiles
     #[arg(long, value_name = "FILE")]
     pub profiles: Option<PathBuf>,
     /// Print the list as JSON

@@ -13,7 +13,7 @@ Examples:
   mulstringfuzz status runs            # all runs and hunts below a folder
   watch -n 10 mulstringfuzz status runs/first";
 
-/// Say where runs and hunts stand, also while they go on.
+/// Show the progress of runs and hunts, finished or not.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct StatusArgs {

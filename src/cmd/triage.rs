@@ -28,8 +28,8 @@ const LIMITS: &str = "Limits";
 const LEFT_OUT: &str = "What to leave out";
 const OUTPUT: &str = "Output";
 
-/// Group slow scripts by cause: DIR/triage.md lists one defect for each, the worst first, with the function in which the
-/// solver is stuck and a report to paste into an issue.
+/// Deduplicate slow scripts by cause. DIR/triage.md lists one defect per cause, the most severe first, with the
+/// function in which the solver is stuck and a report to paste into an issue.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct TriageArgs {
@@ -49,7 +49,7 @@ pub struct TriageArgs {
     /// The random seed of the target and its other versions [default: their own]
     #[arg(long, value_name = "N", help_heading = SOLVERS)]
     pub seed: Option<u32>,
-    /// A file of further solver profiles
+    /// A file with more solver profiles
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
     pub profiles: Option<PathBuf>,
     /// CPU time within which the target must not answer [default: the run's, else 5s]
@@ -58,7 +58,7 @@ pub struct TriageArgs {
     /// CPU time of the confirming runs, at least the limit [default: the run's, or four times --limit]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub confirm_limit: Option<Duration>,
-    /// Start no new work after this much CPU time of the solvers; the list is written all the same
+    /// Start no new work after this much solver CPU time; the list is still written
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub budget: Option<Duration>,
     /// Instances to reduce at once
@@ -70,7 +70,7 @@ pub struct TriageArgs {
     /// Do not count lines with an instrumented build, and do not measure how the time grows
     #[arg(long, help_heading = LEFT_OUT)]
     pub no_explain: bool,
-    /// Where the result goes: a new folder, or that of an earlier triage, which goes on. RUN/triage also updates the run
+    /// The output folder: a new one, or that of an earlier triage to resume. RUN/triage also updates the run
     #[arg(long, short, value_name = "DIR", help_heading = OUTPUT)]
     pub out: PathBuf,
     /// Exit with code 1 if a defect is confirmed, here or by the run that found it

@@ -160,7 +160,7 @@ pub trait Evaluate: Sync {
 pub struct Evaluator {
     /// The solver under test, not instrumented.
     pub target: Solver,
-    /// The solver that it is compared with.
+    /// The reference solver, which the target is compared with.
     pub reference: Solver,
     /// What else is observed of the target.
     pub observe: Observe,

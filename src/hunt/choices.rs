@@ -15,20 +15,20 @@ pub const MUTANT_LIMIT: Duration = Duration::from_secs(8);
 /// The part of the instances that ask several times, likewise.
 pub const INCREMENTAL: f64 = 0.5;
 
-/// How instances are made of seeds.
+/// How instances are generated from seeds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize, clap::ValueEnum)]
 #[serde(rename_all = "kebab-case")]
 pub enum StrategyName {
     /// The seeds themselves, once each
     None,
-    /// STORM: formulas of a seed's parts that one known assignment satisfies
+    /// STORM: recombine a seed's subformulas so that a known assignment satisfies the result
     #[default]
     Storm,
-    /// TypeFuzz: an expression gives way to an operator over expressions of the seed
+    /// TypeFuzz: replace an expression with an operator applied to expressions of the seed
     Typefuzz,
-    /// OpFuzz: an operator gives way to another one over the same arguments
+    /// OpFuzz: replace an operator with another that takes the same arguments
     Opfuzz,
-    /// FuzzChick: an expression gives way to another one of the seed
+    /// FuzzChick: replace an expression with another from the seed
     Fuzzchick,
     /// TypeFuzz, OpFuzz and FuzzChick, drawn for each step
     Mixed,
@@ -54,17 +54,17 @@ impl StrategyName {
     }
 }
 
-/// How instances are made small.
+/// How findings are reduced.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize, clap::ValueEnum)]
 #[serde(rename_all = "kebab-case")]
 pub enum Minimise {
-    /// By STORM's bounds, then by reduction
+    /// STORM's search for the smallest bounds, then reduction
     #[default]
     Both,
-    /// STORM's binary search for the least bounds alone
+    /// Only STORM's binary search for the smallest bounds
     Bounds,
-    /// Reduction under the known truth alone
+    /// Only reduction that preserves the known answer
     Reduction,
-    /// Not at all
+    /// No reduction
     None,
 }

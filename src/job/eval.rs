@@ -29,7 +29,7 @@ pub struct EvalRequest {
     pub model: PathBuf,
     /// How the model's string literals are read: smtlib-2.5 or smtlib-2.6 [default: found out from both texts].
     pub dialect: Option<Dialect>,
-    /// Further operators, in the syntax of the built-in theory files.
+    /// A file with more operators, in the syntax of the built-in theory files.
     pub theory: Vec<PathBuf>,
     /// Print values and evidence as JSON, on standard output.
     pub json: bool,

@@ -35,7 +35,7 @@ pub struct EvaluateRequest {
     pub files: Vec<PathBuf>,
     /// The solver under test, as "NAME OPTION…" or "NAME@VERSION OPTION…".
     pub target: SolverSpec,
-    /// The solver that it is compared with.
+    /// The reference solver, which the target is compared with.
     pub reference: SolverSpec,
     /// The instrumented build of the target; default: NAME-gcov at the target's version.
     pub instrumented: Option<SolverSpec>,
@@ -56,7 +56,7 @@ pub struct EvaluateRequest {
     pub no_coverage: bool,
     /// Scripts to evaluate at once.
     pub jobs: NonZeroUsize,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
 }
 

@@ -49,7 +49,7 @@ pub struct ExplainRequest {
     pub budget: Duration,
     /// Dimensions to measure at once.
     pub jobs: NonZeroUsize,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
     /// Write explanation.md, flamegraph.svg, growth.svg and growth.csv in this folder.
     pub out: Option<PathBuf>,

@@ -43,7 +43,7 @@ pub struct MatrixRequest {
     /// defects each solver has (releases.csv, .svg, .png), and each run as it ends, with --answers all
     /// of an instance together (runs.csv).
     pub out: Option<PathBuf>,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
 }
 

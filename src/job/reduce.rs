@@ -58,7 +58,7 @@ pub struct ReduceRequest {
     pub keep: Keep,
     /// The solver under test, as "NAME OPTION…" or "NAME@VERSION OPTION…".
     pub target: SolverSpec,
-    /// The solver that it is compared with.
+    /// The reference solver, which the target is compared with.
     pub reference: SolverSpec,
     /// With `--keep result`, instead of the reference: a solver that is trusted; may be repeated. Kept is that all of them
     /// agree on sat or unsat, and the target says the opposite.
@@ -102,7 +102,7 @@ pub struct ReduceRequest {
     /// file is the best that surely has the property, and a smaller one that may have it goes beside it, with the
     /// extension .unsure.smt2.
     pub out: Option<PathBuf>,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
 }
 

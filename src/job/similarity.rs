@@ -31,7 +31,7 @@ pub struct SimilarityRequest {
     pub limit: Duration,
     /// Compare lines without the numbers of ids.
     pub ids: bool,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
     /// Compare the first N lines of each trace only.
     pub max_lines: Option<u64>,

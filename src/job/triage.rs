@@ -50,7 +50,7 @@ pub struct TriageRequest {
     pub no_explain: bool,
     /// Instances to reduce at once.
     pub jobs: NonZeroUsize,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
     /// How far it goes.
     pub extent: Extent,

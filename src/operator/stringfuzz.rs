@@ -30,7 +30,7 @@ use super::mutation::{MUTATORS, Mutator};
 /// What users may ask of the transformers.
 #[derive(Clone, Debug, PartialEq, Eq, clap::Args)]
 pub struct Options {
-    /// multiply: by what
+    /// multiply: the factor
     #[arg(long, default_value_t = Options::default().factor, value_parser = clap::value_parser!(u32).range(0..=10_000))]
     pub factor: u32,
     /// translate: exchange digits too
@@ -39,7 +39,7 @@ pub struct Options {
     /// fuzz and translate: change the bounds of re.range too; each stays one character
     #[arg(long)]
     pub re_range: bool,
-    /// graft: move the strings that are regular expressions too
+    /// graft: also move strings that are used as regular expressions
     #[arg(long)]
     pub str_to_re: bool,
 }

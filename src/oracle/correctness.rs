@@ -20,13 +20,13 @@ use crate::solver::profile::SolverSpec;
 pub enum Kind {
     /// `unsat`, although an assignment satisfies the script.
     RefutationUnsoundness,
-    /// `sat` with a model that does not hold, where another solver says `unsat`.
+    /// `sat` with an invalid model, where another solver says `unsat`.
     SolutionUnsoundness,
-    /// A model that does not hold, of a script that may be satisfiable all the same.
+    /// An invalid model, for a script that may still be satisfiable.
     InvalidModel,
     /// A crash, a failed internal check, a signal.
     Crash,
-    /// Solvers contradict each other, and nothing tells who is wrong.
+    /// Solvers contradict each other, and no model shows which is wrong.
     Disagreement,
     /// `unknown` in a logic that is decidable.
     Incompleteness,

@@ -18,7 +18,7 @@ pub enum Strategy {
     Levels,
     /// Assertions and other commands only.
     Ddmin,
-    /// `DeltaSMT`'s three phases: a search through the boolean layer, substitution in breadth, a new root.
+    /// `DeltaSMT`'s three phases: a search through the boolean layer, breadth-first substitution, and a new root.
     DeltaSmt,
     /// STORM's binary search for the fewest assertions, then for the least depth.
     Storm,

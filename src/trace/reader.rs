@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::Trace;
 use super::hash::hash_line;
 
-/// What of a line is compared.
+/// Which part of a line is compared.
 ///
 /// Measured on traces of Z3 4.8.10 (z3str3, `rlimit=15000`) of 28 random string formulas with traces below 1.5 MB: 84
 /// pairs of structural twins (variables renamed, two variables swapped, or one literal changed) against 378 pairs of
@@ -21,10 +21,10 @@ use super::hash::hash_line;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, clap::ValueEnum)]
 #[serde(rename_all = "kebab-case")]
 pub enum TraceLines {
-    /// The line as printed: what the paper compares.
+    /// The line as printed, as in the paper.
     #[default]
     Raw,
-    /// The line without the numbers of ids: `#174` counts as `#`, `x!12` as `x!`.
+    /// The line without the numbers in identifiers: `#174` counts as `#`, `x!12` as `x!`.
     Ids,
 }
 

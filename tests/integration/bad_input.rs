@@ -1,4 +1,4 @@
-//! Input that nobody writes by hand, to every verb that reads scripts: read right, or refused with its file, line and column,
+//! Unusual input, to every subcommand that reads scripts: read right, or refused with its file, line and column,
 //! in bounded memory and without a panic.
 //!
 //! Each verb runs under a limit of address space. There is none of time that a test could fail by on a slow machine, but

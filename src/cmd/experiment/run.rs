@@ -21,11 +21,11 @@ use crate::solver::process::Interrupt;
 enum Engine {
     /// On this machine's cores
     Local,
-    /// On a cluster, as jobs of Slurm
+    /// On a cluster, as Slurm jobs
     Slurm,
 }
 
-/// Run what is not finished of an experiment.
+/// Run an experiment, or resume an interrupted one.
 #[derive(Clone, Debug, clap::Args)]
 pub struct RunArgs {
     #[command(flatten)]
@@ -36,35 +36,35 @@ pub struct RunArgs {
     /// Runs at once on this machine, one core each [default: all cores]
     #[arg(long, short, value_name = "N", value_parser = positive::<NonZeroUsize>)]
     jobs: Option<NonZeroUsize>,
-    /// Arms of the specification to run, separated by commas. The baseline is always run, and so are arms begun earlier
-    /// [default: all]
+    /// Arms of the specification to run, separated by commas. The baseline is always run, and so are arms that were
+    /// started earlier [default: all]
     #[arg(long, value_name = "NAMES", value_delimiter = ',')]
     arms: Vec<String>,
-    /// Runs of each arm, instead of the scale's; more can be added later
+    /// Runs per arm; overrides the scale. More can be added later
     #[arg(long, value_name = "N")]
     repeats: Option<u32>,
-    /// The solver under test, instead of the specification's
+    /// The solver under test; overrides the specification
     #[arg(long, value_name = "SOLVER")]
     target: Option<String>,
-    /// The solver that its times are compared with, instead of the specification's
+    /// The reference solver; overrides the specification
     #[arg(long, value_name = "SOLVER")]
     reference: Option<String>,
-    /// The instrumented build of the target, or the solver whose coverage is measured, instead of the specification's
+    /// The instrumented build of the target, or the solver whose coverage is measured; overrides the specification
     #[arg(long, value_name = "SOLVER")]
     instrumented: Option<String>,
-    /// Of coverage: scripts and folders of scripts to be the seeds, instead of the specification's
+    /// Seed scripts, or folders of them, for a coverage experiment; overrides the specification
     #[arg(long, short = 'i', value_name = "PATH", num_args = 1..)]
     seeds: Option<Vec<PathBuf>>,
-    /// CPU time of target and reference in the search, or of each run of a hunt or for coverage, instead of the scale's
+    /// CPU time limit of each solver run in a search, hunt or coverage measurement; overrides the scale
     #[arg(long, value_name = "TIME", value_parser = parse_duration)]
     limit: Option<Duration>,
-    /// CPU time of solvers that each run has, instead of the scale's
+    /// Solver CPU time for each run; overrides the scale
     #[arg(long, value_name = "TIME", value_parser = parse_duration)]
     solver_budget: Option<Duration>,
-    /// The master seed of the first repeat, instead of the specification's
+    /// The master seed of the first repeat; overrides the specification
     #[arg(long, value_name = "N")]
     seed: Option<u64>,
-    /// A file of further solver profiles
+    /// A file with more solver profiles
     #[arg(long, value_name = "FILE")]
     profiles: Option<PathBuf>,
     /// Print the first table as JSON

@@ -11,7 +11,7 @@ pub struct ShowsArgs {
     /// The script
     #[arg(value_name = "FILE")]
     script: PathBuf,
-    /// What it is to show.
+    /// The defect to look for.
     #[command(flatten)]
     shown: Shown,
 }

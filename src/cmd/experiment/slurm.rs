@@ -15,26 +15,25 @@ use crate::number::positive;
 #[derive(Clone, Debug, clap::Args)]
 #[command(next_help_heading = "With --engine slurm")]
 pub(super) struct SlurmArgs {
-    /// Stay until all jobs are over, and print the first table
+    /// Wait for all jobs to end, then print the first table
     #[arg(long)]
     pub(super) wait: bool,
     /// The partition [default: the cluster's]
     #[arg(long, value_name = "NAME")]
     slurm_partition: Option<String>,
-    /// Time that a run has until it is stopped, put back into the queue, and goes on where it was: at most what the
-    /// partition allows
+    /// Time limit of each job. A run that reaches it is requeued and resumes. Must not exceed the partition's limit
     #[arg(long, value_name = "TIME", default_value = "24h", value_parser = parse_duration)]
     slurm_time: Duration,
-    /// Memory of a run, as sbatch --mem takes it; a solver may take 8 GB
+    /// Memory per run, in the format of sbatch --mem; a solver may use 8 GB
     #[arg(long, value_name = "SIZE", default_value = "9G")]
     slurm_memory: String,
     /// Runs at once
     #[arg(long, value_name = "N", default_value = "100", value_parser = positive::<NonZeroUsize>)]
     slurm_max_tasks: NonZeroUsize,
-    /// How often a run that was stopped or killed is put back into the queue
+    /// Maximum number of times that a stopped or killed run is requeued
     #[arg(long, value_name = "N", default_value = "20")]
     slurm_max_restarts: u32,
-    /// A further option of sbatch, such as --account=strings; may be repeated
+    /// An extra option for sbatch, such as --account=strings; may be repeated
     #[arg(long, value_name = "OPTION", allow_hyphen_values = true)]
     slurm_option: Vec<String>,
 }
@@ -52,7 +51,7 @@ impl SlurmArgs {
     }
 }
 
-/// Take an experiment's jobs out of the queue.
+/// Cancel an experiment's cluster jobs.
 #[derive(Clone, Debug, clap::Args)]
 pub struct CancelArgs {
     #[command(flatten)]

@@ -7,7 +7,7 @@ use anyhow::Context;
 use super::Which;
 use crate::job::experiment::status::status;
 
-/// Say where an experiment stands.
+/// Show the progress of an experiment.
 #[derive(Clone, Debug, clap::Args)]
 pub struct StatusArgs {
     #[command(flatten)]

@@ -7,12 +7,12 @@ use anyhow::Context;
 use super::Which;
 use crate::experiment::tables::{Format, Table, Tables};
 
-/// Print the tables of what is finished.
+/// Print the tables for the finished runs.
 #[derive(Clone, Debug, clap::Args)]
 pub struct TablesArgs {
     #[command(flatten)]
     which: Which,
-    /// How to print them; tables/ in the experiment's folder has all formats
+    /// The output format; tables/ in the experiment's folder has all formats
     #[arg(long, value_name = "FORMAT", default_value = "markdown")]
     format: Format,
     /// Print only the tables with these names, as in tables/: results, compare-timeouts, …

@@ -20,10 +20,10 @@ pub struct TaskArgs {
     /// The task by its run directory, ARM/NNN or ARM/DEFECT/NNN
     #[arg(long, value_name = "RUN")]
     run: Option<String>,
-    /// Wait so long for a process that still works in the run directory, instead of failing
+    /// If another process holds the run directory's lock, wait this long instead of failing
     #[arg(long, value_name = "TIME", value_parser = parse_duration)]
     wait_for_lock: Option<Duration>,
-    /// A file of further solver profiles
+    /// A file with more solver profiles
     #[arg(long, value_name = "FILE")]
     profiles: Option<PathBuf>,
 }

@@ -1,4 +1,4 @@
-//! Tests of the map, and a small build for those of its users, whose notes are written by hand.
+//! Tests of the map, and a small build for those of its users, whose notes are spelled out here.
 
 use super::*;
 

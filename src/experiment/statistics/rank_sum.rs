@@ -111,7 +111,7 @@ mod tests {
 
     #[test]
     fn holm_multiplies_the_smallest_by_the_number_of_tests_and_keeps_the_order() {
-        // Worked by hand: 0.01 × 3, then 0.02 × 2 = 0.04, then 0.03 × 1, which may not fall below 0.04.
+        // Holm: 0.01 × 3, then 0.02 × 2 = 0.04, then 0.03 × 1, which may not fall below 0.04.
         let corrected = holm(&[0.03, 0.01, 0.02]);
         for (corrected, expected) in corrected.iter().zip([0.04, 0.03, 0.04]) {
             assert!((corrected - expected).abs() < 1e-12);

@@ -58,7 +58,7 @@ impl<'a> Collected<'a> {
 
     /// The arm that the others are compared with.
     pub fn baseline(&self) -> &ArmRuns<'a> {
-        // A plan's baseline is one of its arms; a plan that was edited by hand falls back to the first.
+        // A plan's baseline is one of its arms; a plan that a user has edited falls back to the first.
         self.arms.iter().find(|arm| arm.arm.name == self.campaigns.baseline).unwrap_or(&self.arms[0])
     }
 

@@ -6,17 +6,17 @@ use serde::{Deserialize, Serialize};
 use crate::generator::InvalidParameters;
 use crate::random::{FuzzRng, between};
 
-/// What becomes of divisions.
+/// How divisions are generated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, ValueEnum, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Division {
-    /// There are none.
+    /// No divisions.
     None,
-    /// Each divisor is asserted not to be 0, and that of a signed division not to be −1 either, so that nothing depends
-    /// on what a solver makes of a division by 0.
+    /// Divisors are asserted to differ from 0, and signed divisors also from −1, so that no answer depends on how a
+    /// solver treats division by 0.
     #[default]
     Guarded,
-    /// Anything may be a divisor.
+    /// Any term may be a divisor.
     Free,
 }
 
@@ -27,79 +27,79 @@ pub enum Structure {
     /// By random connectives, until one formula is left.
     #[default]
     Random,
-    /// All of them hold.
+    /// As a conjunction.
     And,
-    /// One of them holds.
+    /// As a disjunction.
     Or,
     /// As clauses of random literals (`--clauses`).
     Cnf,
 }
 
-/// The parameters of a layered formula. Each pair is the least and the most of a uniform draw.
+/// The parameters of a layered formula. Each pair gives the bounds of a uniform draw.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize, clap::Args)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Parameters {
-    /// The fewest variables of a kind
+    /// Minimum number of variables of each kind
     #[arg(long, visible_alias = "mv", value_name = "N", default_value_t = 1)]
     pub min_variables: u32,
-    /// The most variables of a kind
+    /// Maximum number of variables of each kind
     #[arg(long, visible_alias = "Mv", value_name = "N", default_value_t = 5)]
     pub max_variables: u32,
-    /// The fewest constants of a kind
+    /// Minimum number of constants of each kind
     #[arg(long, visible_alias = "mc", value_name = "N", default_value_t = 1)]
     pub min_constants: u32,
-    /// The most constants of a kind
+    /// Maximum number of constants of each kind
     #[arg(long, visible_alias = "Mc", value_name = "N", default_value_t = 2)]
     pub max_constants: u32,
     /// The smallest width of an input in bits
     #[arg(long, visible_alias = "mbw", value_name = "BITS", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=4096))]
     pub min_width: u32,
-    /// The largest width of any term in bits; constants of other sorts have as many bits at most
+    /// The largest width of any term in bits; constants of other sorts have at most this many bits
     #[arg(long, visible_alias = "Mbw", value_name = "BITS", default_value_t = 16, value_parser = clap::value_parser!(u32).range(1..=4096))]
     pub max_width: u32,
-    /// How often each term is used in the next layer at least
+    /// Minimum number of uses of each term in the next layer
     #[arg(long, visible_alias = "ref", value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=1000))]
     pub references: u32,
-    /// The fewest array variables
+    /// Minimum number of array variables
     #[arg(long, visible_alias = "mar", value_name = "N", default_value_t = 1)]
     pub min_arrays: u32,
-    /// The most array variables
+    /// Maximum number of array variables
     #[arg(long, visible_alias = "Mar", value_name = "N", default_value_t = 3)]
     pub max_arrays: u32,
-    /// The fewest reads
+    /// Minimum number of reads
     #[arg(long, visible_alias = "mr", value_name = "N", default_value_t = 1)]
     pub min_reads: u32,
-    /// The most reads
+    /// Maximum number of reads
     #[arg(long, visible_alias = "Mr", value_name = "N", default_value_t = 5)]
     pub max_reads: u32,
-    /// The fewest writes
+    /// Minimum number of writes
     #[arg(long, visible_alias = "mw", value_name = "N", default_value_t = 0)]
     pub min_writes: u32,
-    /// The most writes
+    /// Maximum number of writes
     #[arg(long, visible_alias = "Mw", value_name = "N", default_value_t = 5)]
     pub max_writes: u32,
-    /// The fewest equalities of arrays (extensional arrays): half of them are used as bits
+    /// Minimum number of array equalities (extensional arrays); half of them are used as bits
     #[arg(long, visible_alias = "mxn", value_name = "N", default_value_t = 0)]
     pub min_array_equalities: u32,
-    /// The most equalities of arrays
+    /// Maximum number of array equalities
     #[arg(long, visible_alias = "Mxn", value_name = "N", default_value_t = 0)]
     pub max_array_equalities: u32,
-    /// The fewest functions [default: 1 in logics of functions without arrays, else 0]
+    /// Minimum number of functions [default: 1 in logics with functions but no arrays, else 0]
     #[arg(long, visible_alias = "mf", value_name = "N")]
     pub min_functions: Option<u32>,
-    /// The most functions [default: 1 in logics of functions without arrays, else 0]
+    /// Maximum number of functions [default: 1 in logics with functions but no arrays, else 0]
     #[arg(long, visible_alias = "Mf", value_name = "N")]
     pub max_functions: Option<u32>,
-    /// The fewest predicates that are declared [default: 1 in logics of functions without arrays, else 0]
+    /// Minimum number of declared predicates [default: 1 in logics with functions but no arrays, else 0]
     #[arg(long, visible_alias = "mp", value_name = "N")]
     pub min_predicates: Option<u32>,
-    /// The most predicates that are declared [default: 1 in logics of functions without arrays, else 0]
+    /// Maximum number of declared predicates [default: 1 in logics with functions but no arrays, else 0]
     #[arg(long, visible_alias = "Mp", value_name = "N")]
     pub max_predicates: Option<u32>,
-    /// The fewest arguments of functions and predicates
+    /// Minimum number of arguments of functions and predicates
     #[arg(long, visible_alias = "ma", value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=16))]
     pub min_arguments: u32,
-    /// The most arguments of functions and predicates
+    /// Maximum number of arguments of functions and predicates
     #[arg(long, visible_alias = "Ma", value_name = "N", default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=16))]
     pub max_arguments: u32,
     /// Divisions: none (FuzzSMT's -n), guarded, or free (-g)
@@ -115,13 +115,13 @@ pub struct Parameters {
     /// How the predicates are connected
     #[arg(long = "boolean", visible_alias = "bool", value_enum, default_value_t)]
     pub structure: Structure,
-    /// The clauses of `--boolean cnf`, in times the number of predicates
+    /// Clauses per predicate with `--boolean cnf`
     #[arg(long, value_name = "FACTOR", default_value_t = 1.0)]
     pub clauses: f64,
-    /// How many assertions the formula is split into at most: FuzzSMT's have one
+    /// Maximum number of assertions that the formula is split into; FuzzSMT uses one
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=1000))]
     pub max_assertions: u32,
-    /// The most symbols of an assertion that repeats what occurs in it several times; a larger one names that by `let`
+    /// Assertions of up to this many symbols repeat shared subterms; larger ones bind them with `let`
     #[arg(long, value_name = "N", default_value_t = 400)]
     pub written_out: u64,
 }

@@ -30,10 +30,10 @@ pub struct Concats {
     /// What nests: terms, or definitions
     #[arg(long, value_enum, default_value_t)]
     pub depth_type: DepthType,
-    /// What the outermost variable is equal to, in characters as they are
+    /// The value of the outermost variable, taken literally
     #[arg(long)]
     pub solution: Option<String>,
-    /// How many variables' characters are asserted
+    /// Number of variables that get an assertion on one character
     #[arg(long, default_value_t = Concats::default().extract, value_parser = clap::value_parser!(u32).range(0..=100_000))]
     pub extract: u32,
     /// The greatest index of such a character

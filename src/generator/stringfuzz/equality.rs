@@ -8,11 +8,11 @@ use crate::smtlib::term::TermId;
 /// One variable is equal to several concatenations of a prefix, variables of their own, and a suffix.
 #[derive(Clone, Debug, PartialEq, clap::Args)]
 pub struct Equality {
-    /// Concatenations
+    /// Number of concatenations
     #[arg(long, visible_alias = "num-exprs", default_value_t = Equality::default().expressions,
         value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub expressions: u32,
-    /// Operands of each, prefix and suffix included
+    /// Operands per concatenation, including prefix and suffix
     #[arg(long, visible_alias = "num-terms", default_value_t = Equality::default().terms,
         value_parser = clap::value_parser!(u32).range(2..=100_000))]
     pub terms: u32,
@@ -25,10 +25,10 @@ pub struct Equality {
     /// The length of the infixes
     #[arg(long, default_value_t = Equality::default().infix_len, value_parser = clap::value_parser!(u32).range(0..=100_000))]
     pub infix_len: u32,
-    /// How likely an infix stands in the place of a variable
+    /// Probability that an infix replaces a variable
     #[arg(long, default_value_t = Equality::default().infix_chance, value_parser = probability)]
     pub infix_chance: f64,
-    /// Put constant infixes in the places of some variables
+    /// Replace some variables with constant infixes
     #[arg(long)]
     pub add_infixes: bool,
     /// Constants have random lengths up to those given

@@ -11,16 +11,16 @@ pub struct Lengths {
     #[arg(long, visible_alias = "num-vars", default_value_t = Lengths::default().variables,
         value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub variables: u32,
-    /// The least length
+    /// The minimum length
     #[arg(long, default_value_t = Lengths::default().min_length)]
     pub min_length: u32,
-    /// The greatest length
+    /// The maximum length
     #[arg(long, default_value_t = Lengths::default().max_length)]
     pub max_length: u32,
-    /// Concatenations of two variables, no variable in two of them
+    /// Number of concatenations of two variables; each variable occurs in at most one
     #[arg(long, visible_alias = "num-concats", default_value_t = Lengths::default().concats)]
     pub concats: u32,
-    /// Lengths are equal to, less than or greater than what is given, instead of equal
+    /// Constrain lengths with a random relation (=, < or >) instead of =
     #[arg(long)]
     pub random_relations: bool,
 }

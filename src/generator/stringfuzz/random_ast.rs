@@ -45,10 +45,10 @@ pub struct RandomAst {
     #[arg(long, visible_alias = "num-asserts", default_value_t = RandomAst::default().assertions,
         value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub assertions: u32,
-    /// How deep an assertion may nest operators
+    /// Maximum nesting depth of an assertion
     #[arg(long, default_value_t = RandomAst::default().depth, value_parser = clap::value_parser!(u32).range(1..=12))]
     pub depth: u32,
-    /// The most arguments of operators that take any number; with 1 there are no such operators
+    /// Maximum number of arguments of n-ary operators; 1 disables these operators
     #[arg(long, default_value_t = RandomAst::default().max_terms, value_parser = clap::value_parser!(u32).range(1..=16))]
     pub max_terms: u32,
     /// The length of string literals
@@ -57,10 +57,10 @@ pub struct RandomAst {
     /// The largest numeral
     #[arg(long, default_value_t = RandomAst::default().max_int)]
     pub max_int: u32,
-    /// How likely a leaf is a literal
+    /// Probability that a leaf is a literal
     #[arg(long, default_value_t = RandomAst::default().literal_chance, value_parser = probability)]
     pub literal_chance: f64,
-    /// Make well-sorted scripts: always so, and accepted for the sake of StringFuzz's command lines
+    /// Has no effect, because scripts are always well-sorted; accepted for compatibility with StringFuzz
     #[arg(long = "meaningful")]
     pub meaningful: bool,
 }

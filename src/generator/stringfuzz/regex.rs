@@ -13,7 +13,7 @@ pub enum LiteralType {
     /// Random characters
     #[default]
     Random,
-    /// One character again and again, the next of the alphabet in each literal
+    /// One repeated character; each literal uses the next letter of the alphabet
     Increasing,
 }
 
@@ -80,14 +80,14 @@ impl std::fmt::Display for Operators {
 /// One variable, and regular expressions that are concatenations of terms.
 #[derive(Clone, Debug, PartialEq, Eq, clap::Args)]
 pub struct Regex {
-    /// Terms that each regular expression concatenates
+    /// Number of concatenated terms in each regular expression
     #[arg(long, visible_alias = "num-terms", default_value_t = Regex::default().terms,
         value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub terms: u32,
-    /// The least length of a literal
+    /// The minimum length of a literal
     #[arg(long, default_value_t = Regex::default().lit_min, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub lit_min: u32,
-    /// The greatest length of a literal
+    /// The maximum length of a literal
     #[arg(long, default_value_t = Regex::default().lit_max, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub lit_max: u32,
     /// How deep operators nest in a term
@@ -97,7 +97,7 @@ pub struct Regex {
     #[arg(long, visible_alias = "num-regexes", default_value_t = Regex::default().regexes,
         value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub regexes: u32,
-    /// What literals are
+    /// The kind of literals
     #[arg(long, value_enum, default_value_t)]
     pub literal_type: LiteralType,
     /// Which languages the variable is in
@@ -109,13 +109,13 @@ pub struct Regex {
     /// How operators follow one another
     #[arg(long, value_enum, default_value_t)]
     pub operator_type: OperatorType,
-    /// Increasing literals begin the alphabet again with each regular expression
+    /// Restart the alphabet of increasing literals for each regular expression
     #[arg(long)]
     pub coincide: bool,
-    /// The least length of the variable
+    /// The minimum length of the variable
     #[arg(long)]
     pub var_min: Option<u32>,
-    /// The greatest length of the variable
+    /// The maximum length of the variable
     #[arg(long)]
     pub var_max: Option<u32>,
 }

@@ -17,16 +17,17 @@ use crate::text::{self, Syntax};
 #[serde(rename_all = "kebab-case")]
 #[command(next_help_heading = "Type-aware mutation (TypeFuzz, OpFuzz, FuzzChick)")]
 pub struct MutantParameters {
-    /// Mutations one after the other before the next seed's turn comes
+    /// Number of successive mutations before the next seed is used
     #[arg(long, value_name = "N", default_value_t = CHAIN, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub chain: u32,
     /// Enumerate all mutants that are one step away from a seed, instead of drawing chains
     #[arg(long)]
     pub exhaustive: bool,
-    /// Make these operators alone, as NAME,… (`+,str.++`, or a theory such as Ints) [default: all that the solvers accept]
+    /// Generate only these operators, as NAME,… (`+,str.++`, or a theory such as Ints) [default: all that the solvers
+    /// accept]
     #[arg(long, value_name = "NAMES", value_delimiter = ',')]
     pub operators: Vec<String>,
-    /// Give operators that take any number of arguments more than two (TypeFuzz)
+    /// Allow more than two arguments for n-ary operators (TypeFuzz)
     #[arg(long)]
     pub more_arguments: bool,
     /// Use literals near those of the seed as well: ±1, lengths, prefixes (beyond the papers)
@@ -35,8 +36,8 @@ pub struct MutantParameters {
     /// The share of steps that add an assertion instead of changing one (beyond the papers)
     #[arg(long, value_name = "SHARE", default_value_t = 0.0, value_parser = probability)]
     pub new_assertions: f64,
-    /// Which operators may stand for one another (OpFuzz): lines "a,b,c", "a,b :arity 2" or "a -> b" [default: those whose
-    /// signatures fit]
+    /// Which operators may replace one another (OpFuzz): lines "a,b,c", "a,b :arity 2" or "a -> b" [default: those
+    /// whose signatures fit]
     #[arg(long, value_name = "FILE")]
     pub exchange: Option<PathBuf>,
 }

@@ -9,13 +9,13 @@ use crate::operator::storm::Bounds;
 #[derive(Clone, Copy, Debug, Serialize, Deserialize, clap::Args)]
 #[command(next_help_heading = "STORM")]
 pub struct StormParameters {
-    /// The deepest nesting of connectives in an assertion
+    /// Maximum nesting depth of connectives in an assertion
     #[arg(long, value_name = "N", default_value_t = Bounds::default().depth)]
     pub depth: u32,
-    /// The most assertions of an instance
+    /// Maximum number of assertions per instance
     #[arg(long, value_name = "N", default_value_t = Bounds::default().assertions, value_parser = clap::value_parser!(u32).range(1..))]
     pub assertions: u32,
-    /// The part of the instances that ask several times, among push and pop
+    /// The share of incremental instances, which have several queries with push and pop
     #[arg(long, value_name = "SHARE", default_value_t = INCREMENTAL, value_parser = crate::generator::parameters::probability)]
     pub incremental: f64,
 }

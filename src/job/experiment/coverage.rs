@@ -35,7 +35,7 @@ pub(super) struct Covering<'a> {
     pub(super) arm: &'a Arm,
     /// Decides all that is random.
     pub(super) seed: u64,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub(super) profiles: Option<&'a Path>,
 }
 

@@ -32,7 +32,7 @@ pub(super) struct Hunt<'a> {
     pub(super) task: Task<'a>,
     /// Decides all that is random.
     pub(super) seed: u64,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub(super) profiles: Option<&'a Path>,
 }
 

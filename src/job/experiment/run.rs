@@ -41,7 +41,7 @@ pub enum Engine {
 pub struct RunRequest {
     /// Where.
     pub engine: Engine,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
     /// Print the first table as JSON.
     pub json: bool,

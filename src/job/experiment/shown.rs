@@ -25,7 +25,7 @@ use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
 use crate::solver::provision::{Cache, known_profiles};
 
-/// A wrong answer, or a crash. Reducers of others get it as options of `experiment shows`, and so it is those options.
+/// A wrong answer, or a crash. External reducers pass it as the options of `experiment shows`.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Shown {
     /// The solver that is wrong, or crashes
@@ -34,16 +34,16 @@ pub struct Shown {
     /// A solver that is right; may be repeated: all must agree, and the wrong one must say the opposite
     #[arg(long, value_name = "SOLVER", required_unless_present = "crash")]
     right: Vec<SolverSpec>,
-    /// These must say sat
+    /// Require the --right solvers to answer sat
     #[arg(long)]
     sat: bool,
-    /// Instead, the message of a crash
+    /// Look for a crash with this message instead of a wrong answer
     #[arg(long, value_name = "MESSAGE", conflicts_with_all = ["right", "sat"])]
     crash: Option<String>,
     /// CPU time of each run
     #[arg(long, value_name = "TIME", value_parser = parse_duration)]
     pub(super) limit: Duration,
-    /// A file of further solver profiles
+    /// A file with more solver profiles
     #[arg(long, value_name = "FILE")]
     profiles: Option<PathBuf>,
     /// CPU time of a reducer: as much as one finding gets in a hunt.

@@ -33,7 +33,7 @@ pub struct TaskRequest {
     pub run: Option<String>,
     /// Wait so long for a process that still works in the run directory, instead of failing.
     pub wait_for_lock: Option<Duration>,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
 }
 

@@ -49,7 +49,7 @@ pub(crate) struct Afterwards<'a> {
     pub(crate) hunts: bool,
     /// Runs at once.
     pub(crate) jobs: NonZeroUsize,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub(crate) profiles: Option<&'a Path>,
 }
 

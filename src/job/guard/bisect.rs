@@ -28,16 +28,16 @@ Examples:
 pub(crate) struct Bisect {
     #[command(flatten)]
     suite: Suite,
-    /// The older end: NAME@VERSION, or with --build a git revision
+    /// The good version: NAME@VERSION, or with --build a git revision
     #[arg(long, value_name = "REVISION")]
     good: String,
-    /// The newer end. The options of a solver that is named here hold for all its versions
+    /// The bad version. Solver options given here apply to all versions
     #[arg(long, value_name = "REVISION")]
     bad: String,
     /// The shell command that builds the solver. It runs in a clone, so your working tree stays as it is
     #[arg(long, value_name = "COMMAND", requires = "target", help_heading = "Commits")]
     build: Option<String>,
-    /// The executable that it makes, relative to the top of the repository: "PATH OPTION…"
+    /// The executable that the build produces, relative to the top of the repository: "PATH OPTION…"
     #[arg(long, value_name = "SOLVER", requires = "build", help_heading = "Commits")]
     target: Option<String>,
     /// The git repository

@@ -25,7 +25,7 @@ Examples:
 pub(crate) struct Export {
     #[command(flatten)]
     suite: Suite,
-    /// Whose test suite
+    /// The test suite to write for
     #[arg(long, value_enum)]
     format: Format,
     /// A new folder for the tests

@@ -36,7 +36,7 @@ pub(crate) struct Regress {
     /// For `git bisect run`: exit with 125 if the solver is unusable or refuses a script, and with 128 on bad input
     #[arg(long)]
     bisect: bool,
-    /// Also try up to eight further witnesses of each defect
+    /// Also try up to eight more witnesses of each defect
     #[arg(long)]
     witnesses: bool,
     /// Runs at once

@@ -41,7 +41,7 @@ pub(crate) struct Suite {
     /// CPU time of each run [default: that of the defect's search; else 5s]
     #[arg(long, value_name = "TIME", value_parser = parse_duration)]
     limit: Option<Duration>,
-    /// A file of further solver profiles
+    /// A file with more solver profiles
     #[arg(long, value_name = "FILE")]
     profiles: Option<PathBuf>,
 }

@@ -66,7 +66,7 @@ pub struct HuntRequest {
     pub seed: u64,
     /// Instances to ask about at once.
     pub jobs: NonZeroUsize,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
     /// A file of texts: of crashes, of outputs to ignore, of findings that are known; see --print-lists.
     pub lists: Option<PathBuf>,

@@ -25,7 +25,7 @@ pub struct TypeAware {
     pub chains: MutantParameters,
     /// Use operators that these solvers accept; without any, those of the standard.
     pub solvers: Vec<SolverSpec>,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
 }
 

@@ -17,7 +17,8 @@ const LIMITS: u32 = 10;
 #[derive(Clone, Debug, Default, clap::Args)]
 #[command(next_help_heading = "What to keep besides")]
 pub(crate) struct GoodVersion {
-    /// A further solver that must still answer, such as the last good version, so that a regression stays one
+    /// Another solver that must still answer, such as the last good version, so that the reduced script still shows the
+    /// regression
     #[arg(long, value_name = "SOLVER")]
     pub(super) good: Option<SolverSpec>,
     /// CPU time within which --good must answer [default: ten times the limit]

@@ -72,7 +72,7 @@ pub struct Like {
     pub because: String,
 }
 
-/// The list of a triage, now and as earlier versions wrote it.
+/// The list of a triage, in any released format.
 #[derive(Deserialize)]
 #[serde(untagged)]
 enum List {
