@@ -14,11 +14,11 @@ use crate::solver::process::Interrupt;
 const EXIT_CODES: &str = "\
 Exit codes:
   0    done
-  1    defects were found (only regress, and with --fail-on-defect)
-  2    usage, or bad input
+  1    defects were found (only with regress or --fail-on-defect)
+  2    usage error or bad input
   3    a solver is missing or unusable
   4    results could not be written
-  101  an internal error of ours, told on standard error; the results so far are safe
+  101  internal error, described on standard error; the results so far are safe
   130  interrupted; the results so far are safe";
 
 /// Find the inputs that make an SMT solver slow, or wrong.

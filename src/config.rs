@@ -62,7 +62,7 @@ pub enum ConfigError {
         got: String,
     },
     /// A resumed run cannot change what decides its course.
-    #[error("`{key}` decides the course of the run and cannot change on --resume; start a new run instead")]
+    #[error("`{key}` affects the search and cannot change on --resume; start a new run instead")]
     FixedOnResume {
         /// The key, as in the file.
         key: &'static str,

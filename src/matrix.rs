@@ -328,9 +328,6 @@ mod tests {
         assert!(cell.detail.starts_with("a rule is missing (src/matrix.rs:"), "{}", cell.detail);
         let table = matrix.markdown();
         assert!(table.contains("| a | internal-error | - | - |"), "{table}");
-        assert!(
-            table.contains("\n1 run failed by an internal error of mulstringfuzz itself: please report it."),
-            "{table}"
-        );
+        assert!(table.contains("\n1 run failed with an internal error in mulstringfuzz: please report it."), "{table}");
     }
 }

@@ -47,7 +47,8 @@ impl CommandLine {
             .value_parser(clap::value_parser!(Choice))
             .help_heading("General")
             .help(
-                "How solvers screen scripts. Confirmations and findings always come from a new process [default: auto]",
+                "How solvers are started for screening. Confirmations and findings always come from a new process \
+                 [default: auto]",
             );
         Guard::augment_subcommands(Cli::command()).mut_subcommands(|verb| {
             let verb = match verb.get_name() {

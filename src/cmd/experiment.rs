@@ -21,7 +21,7 @@ use crate::solver::process::Interrupt;
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
 Examples:
-  mulstringfuzz experiment run table1 --scale smoke   # a built-in experiment; a file may stand there too
+  mulstringfuzz experiment run table1 --scale smoke   # a built-in experiment; or a specification file
   mulstringfuzz experiment status
   mulstringfuzz experiment tables --format latex";
 
@@ -75,8 +75,8 @@ pub struct Which {
 
 fn spec_help() -> String {
     format!(
-        "The file of a specification, an experiment's folder, or a built-in experiment: {} [default: the experiment in runs/ \
-         that was begun last]",
+        "A specification file, an experiment's folder, or a built-in experiment: {} [default: the experiment in \
+         runs/ that was started last]",
         built_in::names().join(", ")
     )
 }

@@ -23,7 +23,7 @@ use crate::solver::profile::SolverSpec;
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
 Examples:
-  # formulas of the seeds' parts that are satisfiable by construction (STORM)
+  # recombined subformulas of the seeds, satisfiable by construction (STORM)
   mulstringfuzz hunt --seeds benchmarks --solver z3@5.4.1 --solver cvc5@1.4.2 --out hunts/storm
   # type-aware mutants (TypeFuzz), until 10 minutes of CPU are used
   mulstringfuzz hunt --strategy typefuzz --seeds benchmarks --solver z3 --solver cvc5 --budget 10m --out hunts/mutants
@@ -32,7 +32,7 @@ Examples:
 
 /// The headings of the options.
 const SOLVERS: &str = "Solvers";
-const QUESTIONS: &str = "What to ask";
+const QUESTIONS: &str = "Instances";
 const STOP: &str = "When to stop";
 const OUTPUT: &str = "Output";
 
@@ -224,7 +224,7 @@ pub fn run(args: &HuntArgs, interrupt: &Interrupt, output: &mut dyn Write) -> an
     let text = if args.json { serde_json::to_string_pretty(outcome)? + "\n" } else { outcome.text() };
     output.write_all(text.as_bytes()).context("cannot write the result")?;
     if is_interrupted {
-        say!("interrupted; go on: mulstringfuzz hunt --resume {}", hunted.out.display());
+        say!("interrupted; resume with: mulstringfuzz hunt --resume {}", hunted.out.display());
     }
     if let Some(why) = outcome.tally.nothing_compared().filter(|_| !is_interrupted) {
         return Err(SolverUnusable(why).into());

@@ -22,13 +22,13 @@ const EXAMPLES: &str = "\
 Examples:
   # slow for one solver, quick for another
   mulstringfuzz reduce slow.smt2 --keep slow --target z3@5.4.1 --reference cvc5@1.4.2 --limit 5s --out small.smt2
-  # whatever a command of yours says: the same exit code as for the input
+  # your own test: it must exit with the same code as for the input
   mulstringfuzz reduce big.smt2 --keep 'script:./check.sh' --out small.smt2";
 
 /// The headings of the options.
 const SOLVERS: &str = "Solvers";
 const LIMITS: &str = "Limits";
-const KEPT: &str = "What to keep besides";
+const KEPT: &str = "What else to keep";
 const HOW: &str = "How";
 const OUTPUT: &str = "Output";
 

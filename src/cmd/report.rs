@@ -12,7 +12,7 @@ use crate::report::{self, Written};
 const EXAMPLES: &str = "\
 Examples:
   mulstringfuzz report runs/z3                           # runs/z3/report/report.html
-  mulstringfuzz report runs/a runs/b --out comparison    # two ways to search, side by side";
+  mulstringfuzz report runs/a runs/b --out comparison    # two search variants, side by side";
 
 /// Write one self-contained HTML report on runs, with all plots as SVG, PNG and CSV beside it.
 #[derive(Clone, Debug, clap::Args)]
@@ -60,7 +60,7 @@ pub fn run(args: &ReportArgs, output: &mut dyn Write) -> anyhow::Result<()> {
         (None, _) => bail!("several DIRs need --out FOLDER for their common report"),
     };
     let written = report::write(&args.folders, &out)?;
-    print(&written, args.json, output).context("cannot write where the report is")
+    print(&written, args.json, output).context("cannot print the report's path")
 }
 
 fn print(written: &Written, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 /// A text that is no duration.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("`{0}` is no duration; write a number and a unit: 500ms, 5s, 10m, 24h, 1h30m")]
+#[error("`{0}` is not a duration; write a number and a unit: 500ms, 5s, 10m, 24h, 1h30m")]
 pub struct DurationError(pub String);
 
 /// The units, in milliseconds, the longest first.

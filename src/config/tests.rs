@@ -72,7 +72,7 @@ fn a_resumed_run_may_change_when_it_stops_and_nothing_else() {
         assert!(settings(&format!("target = '{other}'")).resuming(&pinned).is_err(), "{other}");
     }
     let message = settings("population = 9").resuming(&run).unwrap_err().to_string();
-    assert!(message.starts_with("`population` decides the course"), "{message}");
+    assert!(message.starts_with("`population` affects the search"), "{message}");
 }
 
 #[test]

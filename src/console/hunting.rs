@@ -109,7 +109,7 @@ impl HuntStatus {
     }
 
     fn activity(&self) -> String {
-        self.minimising.as_ref().map_or_else(|| "asking".to_owned(), |what| format!("making small: {what}"))
+        self.minimising.as_ref().map_or_else(|| "running solvers".to_owned(), |what| format!("reducing: {what}"))
     }
 }
 
@@ -160,7 +160,7 @@ mod tests {
         asked       12345 instances, round 2, seed 4000/100000
         findings    no findings
         solvers     no timeouts or refusals
-        now         making small: z3@5.4.1 crashes
+        now         reducing: z3@5.4.1 crashes
         ");
     }
 

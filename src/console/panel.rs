@@ -128,7 +128,7 @@ fn newest(shown: &Shown) -> String {
     match &shown.newest {
         Some((ago, assertion)) => format!("{} ago: {assertion}", seconds(*ago)),
         None if shown.progress.defects + shown.progress.distinct.unwrap_or(0) > 0 => {
-            "before this run went on".to_owned()
+            "before this run was resumed".to_owned()
         }
         None => "none yet".to_owned(),
     }
@@ -154,7 +154,7 @@ fn found(progress: &Progress) -> String {
 fn coverage(progress: &Progress, growth: Option<(u64, usize)>) -> String {
     let lines = match progress.lines {
         None => return "not measured".to_owned(),
-        Some(0) => return "not known before generation 0 is over".to_owned(),
+        Some(0) => return "unknown until generation 0 ends".to_owned(),
         Some(lines) => tallied(lines, "line"),
     };
     growth.map_or(lines.clone(), |(new, generations)| {
@@ -189,7 +189,7 @@ fn activity(activity: &Activity) -> Vec<String> {
             };
             jobs.iter().enumerate().map(job).collect()
         }
-        Activity::Learning { candidate } => vec![format!("learning what is slow in candidate {candidate:03}")],
+        Activity::Learning { candidate } => vec![format!("learning the pattern of candidate {candidate:03}")],
         Activity::Confirming { candidate, ended, of } => {
             let run = ended + 1;
             let of = of.filter(|of| run <= *of).map_or_else(String::new, |of| format!(" of {of}"));
@@ -281,7 +281,7 @@ mod tests {
         time        2m so far, 8m left
         evaluated   120 scripts (60/min), generation 3, 17 timeouts, 1 invalid
         defects     1 confirmed defect
-        newest      before this run went on
+        newest      before this run was resumed
         candidates  6 candidates, 1 refuted
         coverage    15,000 lines
         front       7 scripts, best t-score 9.98, mean 4.50
@@ -358,7 +358,7 @@ mod tests {
             panel(&Shown { progress, ..shown() }, NARROW)[4].clone()
         };
         assert_eq!(newest(0), "newest      none yet");
-        assert_eq!(newest(2), "newest      before this run went on");
+        assert_eq!(newest(2), "newest      before this run was resumed");
     }
 
     #[test]

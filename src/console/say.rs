@@ -22,8 +22,9 @@ pub fn explain_panics() {
     std::panic::set_hook(Box::new(move |panic| {
         place_and_reason(panic);
         tell(format_args!(
-            "error: this is a fault of mulstringfuzz itself (exit code 101): please report it with the lines above. What \
-             was recorded so far is safe; `fuzz --resume DIR`, `hunt --resume DIR` and `experiment run` go on from there"
+            "error: this is a bug in mulstringfuzz (exit code 101): please report it with the lines above. The \
+             results so far are safe; `fuzz --resume DIR`, `hunt --resume DIR` and `experiment run` continue from \
+             there"
         ));
     }));
 }

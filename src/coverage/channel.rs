@@ -150,11 +150,11 @@ impl CounterChannel {
                 "the program that ran has no translation unit with coverage; build it with gcc --coverage"
             }
             0 => {
-                "it never took the shared memory up; link it with gcov-tools/runtime.c, or set counters = \"preload\" \
-                 in its profile and link it dynamically"
+                "it never attached to the shared memory; link it with gcov-tools/runtime.c, or set counters = \
+                 \"preload\" in its profile and link it dynamically"
             }
             1 => "it ended before its translation units had registered",
-            REGISTERED if problems & 1 != 0 => "some counters lie in a shared library; link the solver statically",
+            REGISTERED if problems & 1 != 0 => "some counters are in a shared library; link the solver statically",
             REGISTERED if problems & 2 != 0 => "it has more translation units than the runtime can hold",
             REGISTERED if problems & 4 != 0 => "some translation units were not compiled by GCC 12 to 15",
             REGISTERED if problems != 0 => "the shared memory could not be written",
@@ -268,7 +268,7 @@ mod tests {
     #[test]
     fn a_program_that_shares_no_counters_is_told_why() {
         let cases = [
-            (0, 0, "never took the shared memory up"),
+            (0, 0, "never attached to the shared memory"),
             (0, 16, "no translation unit with coverage"),
             (1, 0, "before its translation units had registered"),
             (REGISTERED, 1, "in a shared library"),

@@ -25,7 +25,7 @@ pub enum CoverageError {
         version: String,
     },
     /// A file does not follow its format.
-    #[error("{} is not a sound {kind} file: {reason} at byte {offset}", path.display())]
+    #[error("{} is not a valid {kind} file: {reason} at byte {offset}", path.display())]
     Corrupt {
         /// The file.
         path: PathBuf,
@@ -56,7 +56,7 @@ pub enum CoverageError {
     #[error("the shared memory object for the counters failed")]
     Channel(#[source] std::io::Error),
     /// What is covered of one build was to be compared with what is covered of another.
-    #[error("what two runs cover is of different builds of the solver, and cannot be put together")]
+    #[error("the coverage of two runs comes from different builds of the solver and cannot be merged")]
     OtherBuild,
     /// Encoded line counts, an encoded archive or an encoded set cannot be decoded.
     #[error("damaged {0} record")]

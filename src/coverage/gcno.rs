@@ -227,7 +227,7 @@ impl Reader {
     /// A record that belongs to the function before it.
     fn part(&mut self, tag: u32, length: usize, body: &mut Words<'_>) -> Result<(), Malformed> {
         let Some(function) = self.functions.last_mut() else {
-            return body.fail("a part of a function stands before any function");
+            return body.fail("a function's record precedes the first function");
         };
         let first = body.word()?;
         if tag == TAG_BLOCKS {
@@ -236,7 +236,7 @@ impl Reader {
             };
             self.blocks_left = left;
             if function.blocks != 0 {
-                return body.fail("a function says twice how many blocks it has");
+                return body.fail("a function has two block counts");
             }
             function.blocks = first;
             return Ok(());
@@ -252,7 +252,7 @@ impl Reader {
             if line != 0 {
                 match function.locations.last_mut().filter(|location| location.block == first) {
                     Some(location) => location.lines.push(line),
-                    None => return body.fail("a line stands before any file name"),
+                    None => return body.fail("a line precedes the first file name"),
                 }
             } else if let Some(name) = body.string()? {
                 let source = self.sources.intern(name);

@@ -72,7 +72,7 @@ pub(crate) fn find_function(
     if same {
         Ok(Some(function))
     } else {
-        Err(CoverageError::Foreign { unit: unit.path.clone(), reason: "a function has another flow graph" })
+        Err(CoverageError::Foreign { unit: unit.path.clone(), reason: "a function has a different flow graph" })
     }
 }
 

@@ -181,7 +181,7 @@ impl Store {
                 _ => None,
             };
             if named.is_some_and(|id| id >= store.entries.len()) {
-                return Err(damaged(line, "it names a candidate that no earlier line has"));
+                return Err(damaged(line, "it refers to an unknown candidate"));
             }
             store.apply(event);
         }

@@ -40,8 +40,8 @@ pub enum EvaluateError {
     Coverage(#[from] CoverageError),
     /// The instrumented solver solved a script by itself and wrote no data files.
     #[error(
-        "{solver} wrote no .gcda files: build it with --coverage and let it end by exit, or set counters = \"preload\" \
-         in its profile"
+        "{solver} wrote no .gcda files: build it with --coverage and make sure that it exits normally, or set \
+         counters = \"preload\" in its profile"
     )]
     NoDataFiles {
         /// The solver.
@@ -54,7 +54,7 @@ pub enum EvaluateError {
     #[error(transparent)]
     Unusable(ProvisionError),
     /// A solver that works on small scripts refuses nearly all that it is given.
-    #[error("the {role} refuses {refused} of {all} scripts of generation {generation}; of the last it says: {words}")]
+    #[error("the {role} refuses {refused} of {all} scripts of generation {generation}; its last message: {words}")]
     Refuses {
         /// `target` or `reference`.
         role: &'static str,
@@ -69,8 +69,8 @@ pub enum EvaluateError {
     },
     /// Somebody kills nearly all runs of a solver.
     #[error(
-        "somebody kills the {role}: {killed} of {all} runs of generation {generation}; look for a limit of the session's \
-         memory, or a watchdog"
+        "the {role} was killed from outside in {killed} of {all} runs of generation {generation}; check for a memory \
+         limit on the session, or a watchdog"
     )]
     Killed {
         /// `target` or `reference`.

@@ -108,12 +108,12 @@ fn with_known_commands(script: &Script, solver: &Solver) -> Option<Script> {
         let begun =
             if late.iter().any(|it| std::ptr::eq(*it, command)) { solver.profile.self_test.script() } else { "" };
         if is_option && !solver.knows(&format!("{begun}{}", text.as_str())) {
-            note::once(&format!("{} does not take {}, and is asked without it", solver.label(), text.as_str()));
+            note::once(&format!("{} does not accept {}, so it runs without it", solver.label(), text.as_str()));
             return true;
         }
         let lacks_tactics = command.has_tactic() && !solver.knows("(check-sat-using smt)");
         if lacks_tactics {
-            note::once(&format!("{} has no check-sat-using, and is asked with check-sat", solver.label()));
+            note::once(&format!("{} does not support check-sat-using, so it gets check-sat", solver.label()));
         }
         lacks_tactics
     };

@@ -45,10 +45,7 @@ impl Adjustments {
             solver_budget: self.solver_budget,
             ..Settings::default()
         };
-        ensure!(
-            self.seeds.is_none() || matches!(plan.runs, Runs::Coverage(_)),
-            "--seeds is for experiments of coverage"
-        );
+        ensure!(self.seeds.is_none() || matches!(plan.runs, Runs::Coverage(_)), "--seeds is for coverage experiments");
         match &mut plan.runs {
             Runs::Coverage(Coverages { settings }) => {
                 let (instrumented, limit) = (self.instrumented.clone(), self.limit);

@@ -118,7 +118,8 @@ pub(super) fn check_name(name: &str, what: &str) -> Result<(), String> {
     let fits = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
     if name.is_empty() || name.starts_with('.') || !name.chars().all(fits) {
         return Err(format!(
-            "`{name}` is no name for {what}: use letters, digits, `-`, `_` and `.`, and begin with none of `.`"
+            "`{name}` is not a valid name for {what}: use letters, digits, `-`, `_` and `.`, and do not start with \
+             `.`"
         ));
     }
     Ok(())

@@ -79,8 +79,10 @@ impl CoverageRun {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
             Err(error) => return Err(RecordError::read(path)(error)),
         };
-        let end =
-            bytes.iter().position(|&byte| byte == b'\n').ok_or_else(|| RecordError::damaged(path, "it has no line"))?;
+        let end = bytes
+            .iter()
+            .position(|&byte| byte == b'\n')
+            .ok_or_else(|| RecordError::damaged(path, "it has no complete line"))?;
         let progress = serde_json::from_slice(&bytes[..end]).map_err(|error| RecordError::damaged(path, error))?;
         Ok(Some((progress, bytes[end + 1..].to_vec())))
     }

@@ -90,7 +90,7 @@ impl Coverages {
         let wrong = |reason: &str| ExperimentError::Coverage { reason: reason.to_owned() };
         let settings = self.settings.clone();
         let config = CoverageConfig {
-            solver: settings.solver.ok_or_else(|| wrong("[coverage] needs a `solver`, an instrumented one"))?,
+            solver: settings.solver.ok_or_else(|| wrong("[coverage] needs an instrumented `solver`"))?,
             limit: settings.limit.unwrap_or(MUTANT_LIMIT),
             soft_limit: settings.soft_limit,
             seeds: settings.seeds.unwrap_or_default(),
@@ -113,20 +113,18 @@ impl Coverages {
             let is_run = |name: &String| arms.iter().any(|other| other.name == *name && other.union.is_empty());
             let reason = match arm.strategy {
                 None if arm.union.is_empty() => "it needs a `strategy`, or a `union` of arms".to_owned(),
-                Some(_) if !arm.union.is_empty() => {
-                    "it has a `strategy` and a `union`: one of them is its own".to_owned()
-                }
+                Some(_) if !arm.union.is_empty() => "it has a `strategy` and a `union`: give only one".to_owned(),
                 Some(StrategyName::Fuzzsmt) => {
                     "`strategy` must be none, storm, opfuzz, typefuzz, fuzzchick or mixed".to_owned()
                 }
                 Some(StrategyName::Storm) if arm.part.is_none_or(|part| part == 0) => {
-                    "storm needs a `part`, the first of which is 1".to_owned()
+                    "storm needs a `part`, counted from 1".to_owned()
                 }
                 Some(strategy) if arm.part.is_some() && strategy != StrategyName::Storm => {
                     "only storm has a `part`".to_owned()
                 }
                 _ => match arm.union.iter().find(|name| !is_run(name)) {
-                    Some(name) => format!("`union` has `{name}`, which is no arm with a `strategy`"),
+                    Some(name) => format!("`union` has `{name}`, which is not an arm with a `strategy`"),
                     None => continue,
                 },
             };
@@ -187,7 +185,7 @@ mod tests {
         let mut other = plan.clone();
         let Runs::Coverage(coverages) = &mut other.runs else { panic!("{other:?}") };
         coverages.settings.mutants = Some(4);
-        assert_eq!(other.check_continues(&plan), Err("what is in [coverage]".into()));
+        assert_eq!(other.check_continues(&plan), Err("the [coverage] settings".into()));
     }
 
     #[test]
@@ -218,9 +216,12 @@ mod tests {
         assert!(complaint("'typefuzz'", "'storm'\npart = 0").contains("arm `mutants`: storm needs a `part`"));
         assert!(complaint("'typefuzz'", "'typefuzz'\npart = 1").contains("arm `mutants`: only storm has a `part`"));
         assert!(read(&SPEC.replace("'typefuzz'", "'storm'\npart = 2")).is_ok());
-        assert!(complaint("'mutants']", "'none']").contains("`none`, which is no arm with a `strategy`"));
+        assert!(complaint("'mutants']", "'none']").contains("`none`, which is not an arm with a `strategy`"));
         assert!(complaint("strategy = 'none'\n", "").contains("arm `seeds`: it needs a `strategy`"));
-        assert!(complaint("'coverage'", "'sizes'").contains("the table `sizes` is of hunts, and these are coverage"));
+        assert!(
+            complaint("'coverage'", "'sizes'")
+                .contains("the table `sizes` is for hunts, but this experiment runs coverage")
+        );
         assert!(complaint("repeats = 2", "repeats = 2\nmeasure-limit = '1s'").contains("are for campaigns"));
         assert!(complaint("strategy = 'none'", "strategy = 'none'\nhunt = { depth = 3 }").contains("are for hunts"));
         let hunting = SPEC.replace("[scale.small]", "[hunt]\ndepth = 3\n[scale.small]");

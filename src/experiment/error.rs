@@ -66,7 +66,8 @@ pub enum ExperimentError {
     },
     /// What a run covered is not of the seeds, or the build of the solver, of the runs before it.
     #[error(
-        "{path} is of other seeds, or of another build of the solver, than the runs before it: run the experiment in a new folder"
+        "{path} used different seeds or a different solver build than the earlier runs: run the experiment in a new \
+         folder"
     )]
     Mixed {
         /// The run.
@@ -90,7 +91,7 @@ pub enum ExperimentError {
     #[error("an experiment needs 1 repeat or more")]
     NoRepeats,
     /// The last repeats would have no seed of their own.
-    #[error("{repeats} repeats from seed {seed} on need seeds above the largest number there is; give a smaller seed")]
+    #[error("{repeats} repeats from seed {seed} on would overflow the seed; give a smaller seed")]
     Seed {
         /// The seed of the first repeat.
         seed: u64,
@@ -112,13 +113,13 @@ pub enum ExperimentError {
         name: String,
     },
     /// The folder is no experiment's.
-    #[error("{path} is no experiment: it has no experiment.toml; `experiment run SPEC --out {path}` makes one")]
+    #[error("{path} is not an experiment: it has no experiment.toml; `experiment run SPEC --out {path}` makes one")]
     NotAnExperiment {
         /// The folder.
         path: PathBuf,
     },
     /// The folder holds no experiment, but is not empty; nothing in it was touched.
-    #[error("{path} holds something else than an experiment; choose another folder for --out")]
+    #[error("{path} holds something other than an experiment; choose another folder for --out")]
     Occupied {
         /// The folder.
         path: PathBuf,
@@ -158,7 +159,7 @@ pub enum ExperimentError {
         reason: String,
     },
     /// The record of jobs is not what we wrote.
-    #[error("{path} is damaged: {source}; see `squeue --me` for jobs that are left, then delete the file")]
+    #[error("{path} is damaged: {source}; see `squeue --me` for remaining jobs, then delete the file")]
     Jobs {
         /// The file.
         path: PathBuf,

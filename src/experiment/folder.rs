@@ -161,6 +161,6 @@ mod tests {
         assert_eq!(ExperimentFolder::open(&root.path().join("e")).unwrap().plan(), &plan);
         std::fs::write(root.path().join("thesis.tex"), "x").unwrap();
         let refused = ExperimentFolder::create(root.path(), plan).unwrap_err();
-        assert!(refused.to_string().contains("holds something else"), "{refused}");
+        assert!(refused.to_string().contains("holds something other than an experiment"), "{refused}");
     }
 }

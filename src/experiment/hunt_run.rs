@@ -171,7 +171,7 @@ impl HuntRun {
         let folder = found.folder(&self.hunt());
         let size = |path: PathBuf| {
             let text = std::fs::read_to_string(&path).map_err(RecordError::read(&path))?;
-            InstanceSize::of(&text).ok_or_else(|| RecordError::damaged(&path, "it is no script"))
+            InstanceSize::of(&text).ok_or_else(|| RecordError::damaged(&path, "it is not a script"))
         };
         let before = size(folder.join(names::INSTANCE))?;
         let after = match self.external_outcome()? {
@@ -203,7 +203,7 @@ impl HuntRun {
         };
         let text = std::fs::read_to_string(&path).map_err(RecordError::read(&path))?;
         let script = parse(&text, "instance", &ParseOptions::default());
-        let script = script.map_err(|_| RecordError::damaged(&path, "it is no script"))?;
+        let script = script.map_err(|_| RecordError::damaged(&path, "it is not a script"))?;
         Ok(Some(script.telling_operators().into_iter().collect::<Vec<_>>().join(" ")))
     }
 }

@@ -56,7 +56,7 @@ impl Defect {
         let name = &self.name;
         match self.kind {
             Kind::RefutationUnsoundness if self.trusted.is_empty() && self.second_solver.is_none() => Some(format!(
-                "needs a `second-solver` of the defect `{name}`, whose `sat` is the truth, or `trusted` ones"
+                "needs a `second-solver` of the defect `{name}`, whose `sat` is trusted, or `trusted` solvers"
             )),
             Kind::SolutionUnsoundness | Kind::Disagreement if self.trusted.is_empty() => {
                 Some(format!("needs `trusted` solvers of the defect `{name}`"))
@@ -108,7 +108,7 @@ pub struct HuntSettings {
 pub struct Words(Vec<String>);
 
 #[derive(Deserialize)]
-#[serde(untagged, expecting = "a command is one text or a list of words")]
+#[serde(untagged, expecting = "a command is a string or a list of words")]
 enum Written {
     Text(String),
     Words(Vec<String>),
@@ -251,7 +251,8 @@ impl Hunts {
             let (is_fresh, compares) = (config.strategy == StrategyName::Fuzzsmt, self.defects.is_empty());
             if compares == config.solvers.is_empty() || compares && !is_fresh {
                 return wrong(
-                    "`solvers` are compared on fresh formulas, `strategy = \"fuzzsmt\"`, or there is a [[defect]]"
+                    "`solvers` are compared on fresh formulas only: set `strategy = \"fuzzsmt\"`, or give a \
+                     [[defect]]"
                         .into(),
                 );
             }
@@ -266,7 +267,7 @@ impl Hunts {
                 let name = &defect.name;
                 if defect.fixed.is_some() && defect.kind != Kind::RefutationUnsoundness {
                     return wrong(format!(
-                        "`fixed` of `{name}` is of a wrong unsat, but it is of the kind {}",
+                        "`fixed` of `{name}` applies only to a wrong unsat, but the defect is of the kind {}",
                         defect.kind
                     ));
                 }
@@ -303,7 +304,7 @@ impl Hunts {
 fn resolved(settings: HuntSettings) -> Result<HuntConfig, String> {
     let default = Bounds::default();
     let reducer = match (settings.minimise_with, settings.reduce_by) {
-        (Some(_), Some(_)) => return Err("`minimise-with` and `reduce-by`: one of them makes instances small".into()),
+        (Some(_), Some(_)) => return Err("`minimise-with` and `reduce-by`: give only one of them".into()),
         (Some(command), None) => Some(ReducerChoice::Command(Vec::from(command))),
         (None, strategy) => strategy.map(ReducerChoice::Strategy),
     };

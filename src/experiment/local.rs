@@ -185,6 +185,6 @@ fn reason(run: &Run) -> String {
     match (last, run.exit) {
         (Some(line), _) => line.strip_prefix("error: ").unwrap_or(line).to_owned(),
         (None, Exit::Code(code)) => format!("it ended with exit code {code}"),
-        (None, Exit::Signal(signal)) => format!("signal {signal} ended it"),
+        (None, Exit::Signal(signal)) => format!("it was killed by signal {signal}"),
     }
 }

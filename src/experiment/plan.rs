@@ -128,7 +128,7 @@ impl Campaigns {
             }
             let checked = match self.triage(arm) {
                 Some(_) if !self.triages() => {
-                    Err("only the scale can say that there is a `triage`, of all arms".into())
+                    Err("only the scale can enable `triage`, which then applies to all arms".into())
                 }
                 Some(triage) => triage.check(&stop, config.limit),
                 None => Ok(()),
@@ -233,12 +233,12 @@ impl Plan {
             }
             (Runs::Coverage(_), Runs::Coverage(_)) if self.seed != earlier.seed => return Err("the seed".into()),
             (Runs::Coverage(own), Runs::Coverage(before)) if own != before => {
-                return Err("what is in [coverage]".into());
+                return Err("the [coverage] settings".into());
             }
             (Runs::Coverage(_), Runs::Coverage(_)) => {
                 &|now, then| (now.strategy, now.part, &now.union) == (then.strategy, then.part, &then.union)
             }
-            _ => return Err("what its runs are: campaigns, hunts, or coverage".into()),
+            _ => return Err("the kind of its runs: campaigns, hunts, or coverage".into()),
         };
         for arm in &earlier.arms {
             let now = self.arms.iter().find(|now| now.name == arm.name);

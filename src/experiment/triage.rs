@@ -63,7 +63,7 @@ impl TriageSettings {
         }
         match (self.total, self.budget, stop.solver_budget) {
             (Some(_), Some(_), _) => {
-                Err("`triage` has `total`, of search and triage, or `budget`, of the triage alone, not both".into())
+                Err("`triage` takes `total` (search and triage) or `budget` (triage only), not both".into())
             }
             (Some(_), _, None) => Err("`total` of `triage` needs a `solver-budget` of the search".into()),
             (Some(total), _, Some(search)) if total <= search => {

@@ -85,7 +85,8 @@ impl Explainer {
             Some(hot) => WhereTime::Counted(hot),
             None => WhereTime::NotCounted {
                 reason: format!(
-                    "{label} left no counts: its dialect cannot spell the script, or it ended before it wrote them."
+                    "{label} produced no counts: the script cannot be written in its dialect, or it ended before \
+                     writing them."
                 ),
             },
         })
@@ -128,8 +129,7 @@ fn instrumented(
             Err(format!("There is no instrumented build of {}, so nothing was counted.", target.label()))
         }
         Err(_) if matches!(target.profile.source, Source::Path { .. }) && twin.name.contains('/') => {
-            Err("Exact counts of lines need an instrumented build: `gcov-tools/README.md` says how to make one."
-                .to_owned())
+            Err("Exact line counts need an instrumented build: `gcov-tools/README.md` says how to make one.".to_owned())
         }
         Err(error) => Err(format!(
             "The instrumented build of {} cannot be used, so nothing was counted ({error}). Name one with `--instrumented`; \

@@ -31,18 +31,19 @@ fn write_hot(out: &mut String, hot: &Hot) -> std::fmt::Result {
     let totals = |run: &RunTotals| format!("{} line executions in {:.2} s", count(run.executions), run.cpu_seconds);
     write!(out, "{}, {} s of CPU time each: {}", hot.instrumented, hot.limit_seconds, totals(&hot.slow))?;
     match &hot.fast {
-        Some(fast) => writeln!(out, "; the fast relative, {}.", totals(fast))?,
-        None => writeln!(out, "; there is no fast relative to compare with.")?,
+        Some(fast) => writeln!(out, "; the fast script, {}.", totals(fast))?,
+        None => writeln!(out, "; there is no fast script to compare with.")?,
     }
     writeln!(
         out,
-        "Counts are exact, callees apart; ranked by growth, the count minus that of the fast relative. {:.0} % of all growth \
-         is in generic code, listed last: what stands in a `util` folder, or also runs with nothing asserted.\n",
+        "Counts are exact and exclude callees. They are ranked by growth: the count minus that of the fast script. \
+         {:.0} % of all growth is in generic code, listed last: code in a `util` folder, or code that also runs \
+         without assertions.\n",
         100.0 * hot.ranking.generic_share
     )?;
     let Ranking { functions, lines, generic, .. } = &hot.ranking;
     if functions.is_empty() && lines.is_empty() && generic.is_empty() {
-        return writeln!(out, "Nothing grew: no line ran more often on the slow script than on its relative.");
+        return writeln!(out, "Nothing grew: no line ran more often on the slow script than on the fast one.");
     }
     write_functions(out, "Function", functions)?;
     writeln!(out, "\n| Line | in | slow | fast | ratio | of growth |\n| --- | --- | ---: | ---: | ---: | ---: |")?;
@@ -76,8 +77,8 @@ pub fn how_it_grows(growth: &Growth) -> String {
     let Growth { target, reference, limit_seconds, trivial_seconds, dimensions } = growth;
     let _ = writeln!(
         out,
-        "{target} and {reference} on scaled copies of the instance, {limit_seconds} s of CPU time each; > marks lower bounds. With \
-         nothing asserted {target} takes {trivial_seconds:.3} s, which laws leave out."
+        "{target} and {reference} on scaled copies of the instance, {limit_seconds} s of CPU time each; > marks \
+         lower bounds. Without assertions, {target} takes {trivial_seconds:.3} s, which is subtracted before fitting."
     );
     if dimensions.is_empty() {
         out.push_str("\nThe instance has nothing that can be scaled.\n");
@@ -110,8 +111,8 @@ fn law_in_words(law: &Law, title: &str, limit: f64) -> String {
         Law::SlowAtEverySize => format!("**Slow at every size**: nothing is answered within {limit} s."),
         Law::FastAtEverySize => "**Fast at every size**: never measurably slower than the trivial script.".to_owned(),
         Law::TooFewPoints { usable } => format!(
-            "**Too few points** for a law: {usable} of the four sizes that it takes have an answer that took {NOISE_SECONDS} s or \
-             more of work."
+            "**Too few points** for a law: a fit needs four sizes that are answered after at least {NOISE_SECONDS} s \
+             of work; found {usable}."
         ),
         Law::Fitted(fit) if !fit.shows_growth() => {
             format!("**No clear law**: the times of {} sizes do not show growth with 95 % confidence.", fit.points)

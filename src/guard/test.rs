@@ -109,7 +109,7 @@ impl Test {
             if let Some(why) = said
                 .crash()
                 .map(|(message, _)| format!("crash ({message})"))
-                .or(said.model_is_wrong().then(|| "its model does not hold".to_owned()))
+                .or(said.model_is_wrong().then(|| "its model is invalid".to_owned()))
             {
                 return ended(Outcome::Fail, why);
             }

@@ -30,7 +30,7 @@ impl OptionSets {
                 return Err(at(solver.span().start, &format!("no --solver is called `{}`", solver.get_ref())));
             }
             if written.get_ref().is_empty() {
-                return Err(at(written.span().start, "there is no set of options here; \"\" is that of no options"));
+                return Err(at(written.span().start, "the list of option sets is empty; use \"\" for no options"));
             }
             let one = |set: &Spanned<String>| {
                 words(set.get_ref()).ok_or_else(|| at(set.span().start, "a quote is not closed"))
@@ -115,7 +115,7 @@ mod tests {
         let error = |text| OptionSets::read(text, "o.toml", &solvers).expect_err("it is wrong").to_string();
         assert_eq!(error("z3 = [\"\"]\nz4 = [\"\"]\n"), "o.toml:2:1: no --solver is called `z4`");
         assert_eq!(error("z3 = [\n  \"'a\"]\n"), "o.toml:2:3: a quote is not closed");
-        assert!(error("z3 = []\n").starts_with("o.toml:1:6: there is no set"));
+        assert!(error("z3 = []\n").starts_with("o.toml:1:6: the list of option sets is empty"));
         assert!(error("z3 = 7\n").starts_with("o.toml:1:6: invalid type"));
     }
 

@@ -86,7 +86,7 @@ impl Lists {
             toml::from_str(text).map_err(|error| at(error.span().map_or(0, |span| span.start), error.message()))?;
         let plain = |list: Vec<Spanned<String>>| {
             let one = |text: Spanned<String>| match text.get_ref().trim() {
-                "" => Err(at(text.span().start, "an empty text would be in every output")),
+                "" => Err(at(text.span().start, "an empty string would match every output")),
                 _ => Ok(text.into_inner()),
             };
             list.into_iter().map(one).collect::<Result<Vec<String>, ListError>>()
@@ -166,7 +166,7 @@ mod tests {
         let error = |text: &str| Lists::read(text, "lists.toml").expect_err("it is wrong").to_string();
         assert_eq!(
             error("crash = [\n  \"a\",\n  \" \",\n]\n"),
-            "lists.toml:3:3: an empty text would be in every output"
+            "lists.toml:3:3: an empty string would match every output"
         );
         assert!(error("crash = [\"a\"]\nignored = []\n").starts_with("lists.toml:2:1: unknown field `ignored`"));
         assert!(error("[solver.z3]\ncrash = 7\n").starts_with("lists.toml:2:9: invalid type"));

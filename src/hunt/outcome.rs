@@ -206,15 +206,13 @@ impl Outcome {
         let Tally { instances, unsatisfied, barren_seeds, answers, solver_seconds, minimising_seconds, .. } =
             &self.tally;
         let asked = counted(*instances as usize, "instance");
-        let mut text = format!("{asked}, {:.1} s of CPU time of solvers\n", solver_seconds + minimising_seconds);
+        let mut text = format!("{asked}, {:.1} s of solver CPU time\n", solver_seconds + minimising_seconds);
         match unsatisfied {
             0 => {}
-            1 => text += "1 instance was not satisfied by its assignment and was not judged\n",
+            1 => text += "1 instance was not satisfied by its assignment and was skipped\n",
             _ => {
-                let _ = writeln!(
-                    text,
-                    "{unsatisfied} instances were not satisfied by their assignments and were not judged"
-                );
+                let _ =
+                    writeln!(text, "{unsatisfied} instances were not satisfied by their assignments and were skipped");
             }
         }
         if *barren_seeds > 0 {
@@ -226,7 +224,7 @@ impl Outcome {
             let _ = writeln!(text, "{solver}: {}", counts.join(", "));
         }
         for (known, times) in &self.tally.known {
-            let _ = writeln!(text, "{} known by {known:?}", counted(*times as usize, "finding"));
+            let _ = writeln!(text, "{} matched the known text {known:?}", counted(*times as usize, "finding"));
         }
         let shown = self.tally.against_status.iter().take(SHOWN_AGAINST_STATUS);
         text.extend(shown.map(|line| format!("note: {line}\n")));
@@ -236,14 +234,11 @@ impl Outcome {
         }
         if self.tally.excused > 0 {
             let excused = counted(self.tally.excused as usize, "answer");
-            let _ = writeln!(
-                text,
-                "{excused} seemed wrong under options of a script's own, but not without them: nobody is accused"
-            );
+            let _ = writeln!(text, "{excused} discarded: wrong only with the script's own options");
         }
         if !self.tally.internal_errors.is_empty() {
             let failed = counted(self.tally.internal_errors.len(), "internal error");
-            let _ = writeln!(text, "{failed} of mulstringfuzz itself: see internal-errors, and please report them");
+            let _ = writeln!(text, "{failed} in mulstringfuzz: see internal-errors, and please report them");
         }
         if self.defects.is_empty() {
             return match self.tally.nothing_compared() {
@@ -288,10 +283,10 @@ impl Outcome {
             let _ = write!(line, ", {alike} of them probably the same as an earlier one (column like)");
         }
         if let once @ 1.. = self.defects.iter().filter(|defect| defect.once).count() {
-            let _ = write!(line, ", {once} not seen again when all were asked once more");
+            let _ = write!(line, ", {once} not reproduced in a second run");
         }
         if let unfinished @ 1.. = self.defects.iter().filter(|defect| defect.unfinished).count() {
-            let _ = write!(line, ", {unfinished} not dealt with when the hunt was stopped");
+            let _ = write!(line, ", {unfinished} still unprocessed when the hunt was stopped");
         }
         line
     }
@@ -349,8 +344,8 @@ mod tests {
         };
         let others = [again("002"), Defect { once: true, ..again("003") }];
         outcome.defects.extend(others);
-        let last = "3 findings, 2 of them probably the same as an earlier one (column like), 1 not seen again when all were \
-                    asked once more\n";
+        let last = "3 findings, 2 of them probably the same as an earlier one (column like), 1 not reproduced in a \
+             second run\n";
         assert!(outcome.text().ends_with(last), "{}", outcome.text());
     }
 }

@@ -35,14 +35,14 @@ pub fn markdown(found: &Found, texts: &Texts<'_>) -> String {
     let mut page = format!("# {}\n\n", plain(&finding.because));
     let _ = writeln!(
         page,
-        "{}: {}. Made of {} (instance {}).\n",
+        "{}: {}. Generated from {} (instance {}).\n",
         finding.kind,
         finding.solvers.join(", "),
         plain(&case.seed),
         case.number
     );
     if found.finding.kind != finding.kind {
-        let _ = writeln!(page, "On the instance as it was found it was {}.\n", found.finding.kind);
+        let _ = writeln!(page, "Before reduction, the finding was {}.\n", found.finding.kind);
     }
     // Whoever wrote it may be wrong, or right: a reader wants to know.
     for line in case.against_status(&found.testimonies) {
@@ -59,9 +59,9 @@ pub fn markdown(found: &Found, texts: &Texts<'_>) -> String {
         let _ = writeln!(page, "## Evidence\n\n{}", fenced("", &finding.evidence.join("\n")));
     }
     if let Some(seen) = texts.seen {
-        page.push_str("## Answers when it was seen\n\n");
+        page.push_str("## Solver results\n\n");
         push_answers(&mut page, seen);
-        page.push_str("\n## Answers when all were asked again\n\n");
+        page.push_str("\n## Solver results of the second run\n\n");
     } else {
         page.push_str("## Answers\n\n");
     }
@@ -69,7 +69,7 @@ pub fn markdown(found: &Found, texts: &Texts<'_>) -> String {
     page.push_str("\n## How to reproduce\n\nSave the instance as `instance.smt2`");
     page.push_str(if texts.assignment.is_empty() { ".\n" } else { ", and the assignment as `assignment.smt2`.\n" });
     if texts.seen.is_some() {
-        page.push_str("It was not seen again: this is how it was asked.\n");
+        page.push_str("The finding did not reproduce. These are the original commands.\n");
     }
     for testimony in
         texts.seen.unwrap_or(texts.testimonies).iter().filter(|each| finding.solvers.contains(&each.solver))
@@ -104,7 +104,7 @@ fn push_answers(page: &mut String, testimonies: &[Testimony]) {
             answers += " (without the script's own options, which it refuses)";
         }
         if testimony.crashed_once.is_some() {
-            answers += " (once, and not when it was asked again)";
+            answers += " (once; not reproduced)";
         }
         let _ = writeln!(
             page,
@@ -136,7 +136,7 @@ fn commands(kind: Kind, testimony: &Testimony, dialect: Dialect) -> Vec<String> 
                 ];
             }
             let fails = checked.filter(|(answer, _)| matches!(answer, Answer::InvalidModel(_)));
-            lines.extend(fails.map(|(_, check)| format!("{check} # its own check of its model")));
+            lines.extend(fails.map(|(_, check)| format!("{check} # the solver's own model check")));
             lines
         }
         _ => vec![command.clone()],

@@ -88,8 +88,8 @@ fn not_again(found: &Found) -> Finding {
     match finding.kind {
         // It says so already.
         _ if crashed_once(&finding, &found.testimonies) => {}
-        Kind::Crash => finding.because += ", but not each time that it is asked",
-        _ => finding.because += ": seen once, and not when all were asked again",
+        Kind::Crash => finding.because += ", but not in every run",
+        _ => finding.because += ": seen once, and not reproduced",
     }
     finding
 }

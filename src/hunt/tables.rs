@@ -28,10 +28,8 @@ impl Outcome {
         let mut text = format!("# {}\n", counted(defects.len(), "distinct finding"));
         if left_out > 0 {
             let more = counted(left_out, "more finding");
-            let _ = writeln!(
-                text,
-                "\nNot counted: {more}, probably the same as another one, not seen again, or not dealt with to the end."
-            );
+            let _ =
+                writeln!(text, "\nNot counted: {more}, probably duplicates, not reproduced, or not fully processed.");
         }
         text += &self.seeds_by_logic();
         if defects.is_empty() {
@@ -150,7 +148,7 @@ mod tests {
         insta::assert_snapshot!(outcome.tables(), @"
         # 4 distinct findings
 
-        Not counted: 2 more findings, probably the same as another one, not seen again, or not dealt with to the end.
+        Not counted: 2 more findings, probably duplicates, not reproduced, or not fully processed.
 
         | seeds of | cvc4@1.6 | z3@4.8.10 |
         | --- | ---: | ---: |

@@ -84,7 +84,7 @@ pub fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
     let needs_model = script.declarations().next().is_some();
     anyhow::ensure!(
         !needs_model || holds_something(&printed),
-        "{} is empty: a model is what a solver prints for (get-model) or (get-value …)",
+        "{} is empty: expected a solver's output for (get-model) or (get-value …)",
         args.model.display()
     );
     let dialect = args.dialect.unwrap_or_else(|| model::literal_dialect(&printed, &text));

@@ -137,7 +137,10 @@ pub fn run(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<Eval
     let (inputs, mut entries) = read_all(args);
     if args.gcda.is_some() {
         let names: BTreeSet<_> = inputs.iter().map(|input| input.file.file_stem()).collect();
-        anyhow::ensure!(names.len() == inputs.len(), "--gcda needs files of different names: each names a folder");
+        anyhow::ensure!(
+            names.len() == inputs.len(),
+            "--gcda needs files of different names, because each name becomes a folder"
+        );
     }
     if inputs.is_empty() {
         return Ok(EvaluatedFiles { entries, ended: Ok(()) });
@@ -244,7 +247,7 @@ fn evaluator(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<Ev
         None => match twin_or_reason(&target, &profiles, &cache)? {
             Ok(twin) => Some(twin),
             Err([why, hint]) => {
-                say!("{why}: nothing counts lines ({hint})");
+                say!("{why}: coverage is not measured ({hint})");
                 None
             }
         },

@@ -129,7 +129,8 @@ impl Begun {
         let has_timeouts = |tally: &Tally| tally.answers.values().any(|it| it.contains_key(Answer::Timeout.name()));
         if matches!((&screening, &hunted), (Screening::Ladder(_), Ok((outcome, _))) if has_timeouts(&outcome.tally)) {
             console.say(
-                "the hunt gave slower instances up early, as timeouts; a new hunt with --limit gives each the same time",
+                "the hunt gave slower instances up early, as timeouts; a new hunt with --limit gives each the same \
+                 time",
             );
         }
         console.close();
@@ -150,7 +151,7 @@ impl Begun {
             remove_folder(&self.out)?;
         }
         let reasons = outcome.tally.reasons();
-        anyhow::bail!("there are no scripts among the seeds that can be read:\n{}", reasons.trim_end())
+        anyhow::bail!("no seed script can be read:\n{}", reasons.trim_end())
     }
 }
 

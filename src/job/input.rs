@@ -99,7 +99,8 @@ pub(crate) fn warn_of_escapes(file: &Path, text: &str, remedy: &str) {
     if !text.contains(":smt-lib-version") && depends_on_dialect(text) {
         let (file, dialect) = (file.display(), detect(text));
         crate::note::warn_once(&format!(
-            "{file}: its string escapes have another meaning in each dialect. They are read as {dialect}; {remedy} names another"
+            "{file}: its string escapes mean different things in different dialects. They are read as {dialect}; \
+             {remedy} names another"
         ));
     }
 }

@@ -150,7 +150,7 @@ pub(crate) fn scripts_at(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
     if let Some(first) = skipped.first() {
         let (files, first) = (counted(skipped.len(), "file"), first.strip_prefix(path).unwrap_or(first).display());
         note::once(&format!(
-            "{}: {files} skipped, such as {first}: scripts end in .smt2 or .smt, or in that and .gz or .zst",
+            "{}: {files} skipped, such as {first}: scripts end in .smt2 or .smt, optionally followed by .gz or .zst",
             path.display()
         ));
     }

@@ -69,7 +69,7 @@ pub(crate) fn for_run(
     match twin_or_reason(target, profiles, cache)? {
         Ok(twin) => Ok(Some(twin)),
         Err([why, hint]) => {
-            notes.push(format!("{why}: the run goes on without coverage ({hint})"));
+            notes.push(format!("{why}: the run continues without coverage ({hint})"));
             Ok(None)
         }
     }

@@ -152,7 +152,7 @@ fn read_all(args: &MatrixRequest) -> anyhow::Result<(Vec<Subject>, Vec<LeftOut>)
     }
     match left_out.first() {
         Some(first) if subjects.is_empty() && !first.reason.ends_with(NO_QUERY) => {
-            bail!("there is no script that can be read: {}", first.reason)
+            bail!("no script can be read: {}", first.reason)
         }
         _ => Ok((subjects, left_out)),
     }

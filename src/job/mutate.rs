@@ -81,7 +81,7 @@ pub fn write_storm(request: &MutateRequest, storm: StormParameters) -> anyhow::R
     let seeds = vec![(name.clone(), seed)];
     let source = Storm::new(&seeds, settings);
     let first = (0..BARREN_ROUNDS).find_map(|round| source.cases(0, round).transpose());
-    first.with_context(|| format!("{name}: no part of it is short enough and has a known truth value"))??;
+    first.with_context(|| format!("{name}: no subformula is short enough and has a known truth value"))??;
     let options = PrintOptions::default();
     request.batch.write(
         || (u32::MAX, Vec::new()),

@@ -124,7 +124,7 @@ pub(super) fn lessons_in(file: &Path) -> anyhow::Result<Option<Vec<Lesson>>> {
     let text = text.trim_start_matches('\u{feff}');
     let is_json = text.starts_with('{') || file.extension().is_some_and(|extension| extension == "jsonl");
     let lessons = is_json.then(|| serde_json::Deserializer::from_str(text).into_iter().collect::<Result<_, _>>());
-    lessons.transpose().with_context(|| format!("{} is no known.jsonl of a run", file.display()))
+    lessons.transpose().with_context(|| format!("{} is not the known.jsonl of a run", file.display()))
 }
 
 /// A pipe, such as the shell's `<(…)`, can be read only once, so it is taken to hold patterns.

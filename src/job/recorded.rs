@@ -21,7 +21,7 @@ pub(crate) fn recorded(root: &Path) -> anyhow::Result<(Config, Environment)> {
     let settings = Settings::read(&config)?;
     // A run's own configuration says everything: defaults in place of what is lost would be another run's.
     if settings.target.is_none() || settings.reference.is_none() || settings.seed.is_none() {
-        return Err(RecordError::damaged(&config, "it does not say target, reference and seed").into());
+        return Err(RecordError::damaged(&config, "it does not name target, reference and seed").into());
     }
     Ok((Config::resolve(settings)?, read_environment(root)?))
 }

@@ -180,7 +180,8 @@ pub(crate) fn run_with(args: &ReduceRequest, good: &GoodVersion, interrupt: &Int
 fn check_limits(args: &ReduceRequest) -> anyhow::Result<()> {
     match args.confirm_limit {
         Some(confirm) if !confirm.is_zero() && confirm < args.limit() => bail!(
-            "--confirm-limit {} is below --limit {}, and so would confirm nothing: give it more, or 0s for no such runs",
+            "--confirm-limit {} is below --limit {}, and so would confirm nothing: raise it, or use 0s to skip \
+             confirmation",
             format_duration(confirm),
             format_duration(args.limit())
         ),
@@ -191,7 +192,7 @@ fn check_limits(args: &ReduceRequest) -> anyhow::Result<()> {
 /// Refuses trusted solvers where nothing would be asked of them.
 fn check_trusted(args: &ReduceRequest) -> anyhow::Result<()> {
     let result = args.keep == Keep::Answer(Keeps::Result);
-    ensure!(args.trusted.is_empty() || result, "--trusted is for --keep result: a wrong answer is what it tells");
+    ensure!(args.trusted.is_empty() || result, "--trusted is for --keep result: it identifies a wrong answer");
     Ok(())
 }
 
@@ -213,7 +214,7 @@ impl ReduceRequest {
 impl Workshop<'_> {
     fn keep(&self) -> anyhow::Result<Reduced> {
         let args = self.args;
-        self.console.status("asking about the input");
+        self.console.status("checking the input");
         match &args.keep {
             Keep::Script(command) => self.keep_exit_code(command),
             Keep::Slow => {
@@ -250,9 +251,11 @@ impl Workshop<'_> {
     fn keep_exit_code(&self, command: &str) -> anyhow::Result<Reduced> {
         let dialect = self.args.dialect.unwrap_or(self.detected);
         let property = ExitCode::of(self.script, command, dialect, self.args.limit(), self.meter, self.interrupt)?;
-        ensure!(property.is_usable(), "{command}: {}, so that nothing could be told from it", property.kept());
+        ensure!(property.is_usable(), "{command}: {}, so it cannot serve as a test", property.kept());
         let kept = format!("{command}: {}", property.kept());
-        let Some(reduction) = self.reduce(&property, dialect)? else { bail!("{command} does not end alike twice") };
+        let Some(reduction) = self.reduce(&property, dialect)? else {
+            bail!("{command} does not exit the same way twice")
+        };
         let mut summary = self.summary(kept, &reduction);
         summary.command_said = Some(property.said());
         self.finish(&reduction, dialect, summary)
@@ -279,7 +282,7 @@ impl Workshop<'_> {
                         let waited = format_duration(CRASH_PATIENCE);
                         format!(" (within {waited}); if it crashes later than that, give --limit")
                     }
-                    Answer::Timeout | Answer::MemoryOut => "; to keep that it is slow, use --keep slow".to_owned(),
+                    Answer::Timeout | Answer::MemoryOut => "; to keep the slowness, use --keep slow".to_owned(),
                     _ => String::new(),
                 };
                 bail!("{} answers {answer}: there is nothing to keep{instead}", target.name())
@@ -292,14 +295,14 @@ impl Workshop<'_> {
             tracing::warn!("{} is ignored, because it does not decide the script: {ignored}", reference.name());
         }
         if property.reference_answer() == Some(property.answer()) {
-            tracing::warn!("both solvers answer {}: nothing is wrong that could be kept", property.answer().name());
+            tracing::warn!("both solvers answer {}: there is no wrong answer to keep", property.answer().name());
         }
         let also = property.reference_answer().zip(reference);
         let also = also.map(|(answer, reference)| format!(", {} {}", reference.name(), answer.name()));
         let kept = format!("{} {}{}", target.name(), property.answer(), also.unwrap_or_default());
         let dialect = self.args.dialect.unwrap_or(target.dialect());
         let Some(reduction) = self.reduce(&property, dialect)? else {
-            bail!("{} does not answer alike twice", target.name())
+            bail!("{} does not give the same answer twice", target.name())
         };
         let mut summary = self.summary(kept, &reduction);
         if keeps == Keeps::Crash {

@@ -131,7 +131,8 @@ fn say_how_long(seconds: f64, (first, second): (u64, u64)) {
         let time = format_duration(Duration::from_secs(seconds.min(1e9) as u64));
         let fewer = shorter(first.max(second), seconds);
         say!(
-            "comparing {first} with {second} lines exactly takes about {time}; --max-lines {fewer} takes some seconds"
+            "comparing {first} with {second} lines exactly takes about {time}; --max-lines {fewer} takes a few \
+             seconds"
         );
     }
 }
@@ -169,7 +170,7 @@ fn kind(file: &Path) -> anyhow::Result<Kind> {
     let binary = foreign.map(|error| error.valid_up_to()).or_else(|| first.iter().position(|byte| *byte == 0));
     match binary {
         Some(place) => {
-            bail!("{} is no text from byte {} on: expected a script, or a trace log", file.display(), place + 1)
+            bail!("{} is not text from byte {} on: expected a script, or a trace log", file.display(), place + 1)
         }
         None => Ok(Kind::Trace),
     }
@@ -233,7 +234,7 @@ fn print_diff(
         counted(*trace_lines_b as usize, "line")
     )?;
     if marked.common < *common_lines {
-        writeln!(output, "{} are marked: a longest alignment of traces like these would take too long", marked.common)?;
+        writeln!(output, "{} are marked: an optimal alignment of these traces would take too long", marked.common)?;
     }
     output.write_all(marked.text.as_bytes())?;
     Ok(())
@@ -313,7 +314,7 @@ mod tests {
 
     #[test]
     fn what_is_neither_a_script_nor_a_trace_is_told() {
-        for (text, words) in [(" \n", "a is empty"), ("\u{7f}ELF\0\u{1}", "a is no text from byte 5 on")] {
+        for (text, words) in [(" \n", "a is empty"), ("\u{7f}ELF\0\u{1}", "a is not text from byte 5 on")] {
             let said = compare(text, "[a]\n").unwrap_err().to_string();
             assert!(said.contains(words) && said.ends_with("expected a script, or a trace log"), "{said}");
         }

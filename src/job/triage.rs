@@ -74,7 +74,9 @@ pub enum Extent {
 pub fn usual_settings(inputs: &[PathBuf]) -> anyhow::Result<Config> {
     inputs.iter().try_for_each(|input| version::check(input))?;
     match inputs.iter().find(|input| input.join(names::CONFIG).is_file()) {
-        Some(run) => Ok(recorded(run).context("name --target, --reference and --limit to do without the run's")?.0),
+        Some(run) => {
+            Ok(recorded(run).context("name --target, --reference and --limit to replace the run's settings")?.0)
+        }
         None => Ok(Config::resolve(Settings::default())?),
     }
 }

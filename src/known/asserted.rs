@@ -187,7 +187,8 @@ mod tests {
         let place = error("(define-fun f ((p Bool) (s String)) Bool (! (and p (str.< s s)) :assertions))");
         assert_eq!(
             place,
-            "my.smt2: the pattern f is of assertions (:assertions): expected a predicate with arguments, or `and` of such"
+            "my.smt2: the pattern f is an assertion pattern (:assertions): expected a predicate with arguments, or \
+             `and` of such"
         );
         assert!(error("(define-fun f ((s String)) String (! (str.++ s s) :assertions))").contains("predicate"));
     }

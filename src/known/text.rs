@@ -43,7 +43,8 @@ pub enum PatternError {
     },
     /// It is of assertions, and a part of it cannot be one.
     #[error(
-        "{file}: the pattern {name} is of assertions ({ASSERTIONS}): expected a predicate with arguments, or `and` of such"
+        "{file}: the pattern {name} is an assertion pattern ({ASSERTIONS}): expected a predicate with arguments, or \
+         `and` of such"
     )]
     NoAssertions {
         /// The file.
@@ -52,7 +53,7 @@ pub enum PatternError {
         name: String,
     },
     /// A definition is a place or a literal alone, and so would occur everywhere.
-    #[error("{file}: the pattern {name} is no application, and would occur everywhere")]
+    #[error("{file}: the pattern {name} is not an application, so it would match everywhere")]
     NoApplication {
         /// The file.
         file: String,

@@ -59,11 +59,11 @@ impl Matrix {
         }
         let noun = if self.unfinished == 1 { "instance" } else { "instances" };
         if self.unfinished > 0 {
-            writeln!(out, "\nInterrupted: {} more {noun} did not come to the end.", self.unfinished)?;
+            writeln!(out, "\nInterrupted: {} more {noun} did not finish.", self.unfinished)?;
         }
         if self.internal_errors > 0 {
             let runs = counted(self.internal_errors, "run");
-            writeln!(out, "\n{runs} failed by an internal error of mulstringfuzz itself: please report it.")?;
+            writeln!(out, "\n{runs} failed with an internal error in mulstringfuzz: please report it.")?;
         }
         Ok(())
     }
@@ -103,7 +103,8 @@ impl Matrix {
         }
         writeln!(
             out,
-            "\nInstances on which a solver is bad; new: no earlier one of its name is; so far: it or an earlier one is."
+            "\nBad on: instances on which the solver fails. New: those on which no earlier version fails. So far: \
+             those on which this or an earlier version fails."
         )
     }
 
@@ -158,7 +159,7 @@ mod tests {
 
         - bad: bad.smt2:1:1: no command
 
-        Interrupted: 2 more instances did not come to the end.
+        Interrupted: 2 more instances did not finish.
         ");
     }
 
@@ -191,7 +192,7 @@ mod tests {
         | z3@1 | 1 | 1 | 1 | 1 |
         | z3@2 | 2 | 2 | 1 | 2 |
 
-        Instances on which a solver is bad; new: no earlier one of its name is; so far: it or an earlier one is.
+        Bad on: instances on which the solver fails. New: those on which no earlier version fails. So far: those on which this or an earlier version fails.
         ");
     }
 }

@@ -91,7 +91,10 @@ impl DefectReport<'_> {
                 writeln!(out, "| {} | {} | `{}` |", cell(&row.solver), cell(&row.version), cell(&row.command))?;
             }
         }
-        writeln!(out, "\nSave the instance under the name that the command ends in. Times and limits are CPU time;")?;
+        writeln!(
+            out,
+            "\nSave the instance under the file name at the end of the command. Times and limits are CPU time;"
+        )?;
         writeln!(out, "`ulimit -t SECONDS` sets such a limit. Measured on {}.\n", self.machine)
     }
 
@@ -109,7 +112,7 @@ impl DefectReport<'_> {
             let (step, solver, limit) = (row.step, cell(&row.solver), row.limit_seconds);
             writeln!(out, "| {step} | {solver} | {seed} | {limit} s | {answer} | {time} | {memory} |")?;
         }
-        writeln!(out, "\nNo output of either solver holds `(error`, and neither rejects an operator as unsupported.\n")
+        writeln!(out, "\nNeither solver reports an error or an unsupported operator.\n")
     }
 
     fn write_verification(&self, out: &mut String) -> std::fmt::Result {
@@ -129,8 +132,8 @@ impl DefectReport<'_> {
             }
             unverified if !unverified.is_verified() => writeln!(
                 out,
-                "The answer is **unverified**: it is only the reference's word. The runs above show who else was asked, and \
- `mulstringfuzz setup z3 cvc5` gets further solvers.\n"
+                "The answer is **unverified**: only the reference gave it. The runs above show which other solvers \
+                 were tried, and `mulstringfuzz setup z3 cvc5` installs more solvers.\n"
             ),
             Verification::Agreed { by } => writeln!(out, "{by} says `{answer}` too.\n"),
         }

@@ -106,13 +106,13 @@ pub enum Reason {
     #[error("the reference is not quick: {0}")]
     ReferenceNotQuick(Answer),
     /// Nobody could verify the reference's answer.
-    #[error("nobody could verify the reference's answer")]
+    #[error("the reference's answer could not be verified")]
     Unverified,
     /// Another run contradicts the reference's answer: a suspicion of unsoundness.
     #[error("the reference's answer is contradicted")]
     Contradicted,
     /// In some run the target answered, crashed or rejected the script.
-    #[error("the target does not fail to answer in every run: {0}")]
+    #[error("the target does not fail in every run: {0}")]
     TargetEnds(Answer),
 }
 

@@ -293,9 +293,9 @@ fn write_state(folder: &Path, record: &DefectRecord) -> Result<(), RecordError> 
 
 fn candidate_report(record: &DefectRecord, instance: &str, runs: &SearchRuns<'_>) -> String {
     format!(
-        "# Candidate: {target} gives no answer in {limit} s of CPU time; {reference} says {answer} in {seconds:.3} s\n\n\
-         Found by the search (individual {id}, generation {generation}), whose times only screen. {NOT_CONFIRMED}\n\n\
-         {instance}",
+        "# Candidate: {target} gives no answer in {limit} s of CPU time; {reference} says {answer} in {seconds:.3} \
+         s\n\nFound by the search (individual {id}, generation {generation}), whose times are only indicative. \
+         {NOT_CONFIRMED}\n\n{instance}",
         target = record.target,
         reference = record.reference,
         limit = runs.limit_seconds,

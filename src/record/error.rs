@@ -13,7 +13,7 @@ pub enum RecordError {
         path: PathBuf,
     },
     /// The folder is no run directory.
-    #[error("{path} is no run directory: it has no {missing}")]
+    #[error("{path} is not a run directory: it has no {missing}")]
     NotARun {
         /// The folder.
         path: PathBuf,

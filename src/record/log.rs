@@ -125,7 +125,7 @@ impl ObservationLog {
         self.stopped = None;
         match head {
             FrameHead::Observation { observation, .. } => {
-                let key = key(observation).ok_or_else(|| self.damaged("a fingerprint is no hexadecimal number"))?;
+                let key = key(observation).ok_or_else(|| self.damaged("a fingerprint is not a hexadecimal number"))?;
                 if let Some(before) = self.numbers.insert(observation.id, key).filter(|before| *before != key)
                     && let Some((number, _)) = self.evaluations.get_mut(&before)
                 {
@@ -231,11 +231,11 @@ impl ObservationLog {
     pub(crate) fn find_climbed(&self, fingerprint: u128) -> Result<Option<(Recorded, Climbed)>, RecordError> {
         let Some((_, place)) = self.evaluations.get(&fingerprint) else { return Ok(None) };
         let bytes = self.file.read_at(place.offset, place.length)?;
-        let (head, body, _) = frame::decode(&bytes).ok_or_else(|| self.damaged("a record has another checksum"))?;
+        let (head, body, _) = frame::decode(&bytes).ok_or_else(|| self.damaged("a record has a wrong checksum"))?;
         let (FrameHead::Observation { observation: head, .. }, climbed) =
             compact::decode(head).map_err(|error| self.damaged(error))?
         else {
-            return Err(self.damaged("a record is no evaluation"));
+            return Err(self.damaged("a record is not an evaluation"));
         };
         let coverage = head.has_coverage.then(|| LineCounts::decode(body).map(Arc::new)).transpose();
         let observation = Observation {

@@ -38,7 +38,7 @@ pub enum Stop {
     #[error("a limit of the reduction is reached")]
     Limits,
     /// The script that a trusting search began with lacks the property.
-    #[error("the script lacks the property, which it seemed to have")]
+    #[error("the script failed a full check of the property")]
     Unfounded,
 }
 

@@ -20,7 +20,7 @@ pub enum ReportError {
         path: PathBuf,
     },
     /// An experiment in which no run has begun.
-    #[error("{path} holds no run that has begun: expected run directories runs/ARM/NNN with evaluations.csv")]
+    #[error("{path} holds no started run: expected run directories runs/ARM/NNN with evaluations.csv")]
     NoRuns {
         /// The experiment's folder.
         path: PathBuf,

@@ -44,7 +44,7 @@ impl fmt::Display for Open {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Open::Free => f.write_str("the standard leaves the value free"),
-            Open::Silent(symbol) => write!(f, "the model says nothing of {symbol}"),
+            Open::Silent(symbol) => write!(f, "the model gives no value for {symbol}"),
             Open::Unsupported(operator) => write!(f, "unsupported operator {operator}"),
             Open::Quantifier => f.write_str("a quantifier that no tried value decides"),
             Open::GaveUp(what) => write!(f, "gave up: {what}"),

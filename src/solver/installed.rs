@@ -237,7 +237,7 @@ impl Solver {
         let first = self.solve_once(text, limits, interrupt, options)?;
         match again.filter(|_| first.0 == Answer::Killed && !interrupt.is_set()) {
             Some(options) => {
-                tracing::warn!(solver = self.label(), "somebody killed the solver: it runs once more");
+                tracing::warn!(solver = self.label(), "the solver was killed from outside; running it again");
                 self.solve_once(text, limits, interrupt, options)
             }
             None => Ok(first),

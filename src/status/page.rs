@@ -34,7 +34,7 @@ pub fn page_of(folders: &[PathBuf], json: bool) -> anyhow::Result<String> {
     let mut standings = Vec::new();
     for folder in folders {
         let found = find(folder)?;
-        ensure!(!found.is_empty(), "{}: no run and no hunt is in it", folder.display());
+        ensure!(!found.is_empty(), "{}: it contains no run or hunt", folder.display());
         for folder in found {
             standings.extend(Standing::read(&folder)?);
         }
@@ -101,7 +101,7 @@ fn block(standing: &Standing) -> String {
     let folder = quote(&folder.display().to_string());
     let verb = if matches!(standing.kind, Kind::Fuzz(_)) { "fuzz" } else { "hunt" };
     if *phase == Phase::Stopped {
-        lines.push(format!("  go on: mulstringfuzz {verb} --resume {folder}"));
+        lines.push(format!("  resume with: mulstringfuzz {verb} --resume {folder}"));
     }
     lines.join("\n") + "\n"
 }
@@ -236,7 +236,7 @@ mod tests {
         runs/my hunt  stopped, 1m
           z3@5.4.1, cvc5@1.4.2
           1 instance (1/min), 1 finding (2 probably the same as one of these)
-          go on: mulstringfuzz hunt --resume 'runs/my hunt'
+          resume with: mulstringfuzz hunt --resume 'runs/my hunt'
 
         1 running, 1 stopped: 1 defect confirmed, 1 finding of hunts
         "#);

@@ -42,7 +42,7 @@ impl Purpose {
 impl fmt::Display for Purpose {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Purpose::FirstLooks => "first looks",
+            Purpose::FirstLooks => "quick checks",
             Purpose::Reductions => "reductions",
             Purpose::Patterns => "patterns",
             Purpose::Attribution => "attribution",
@@ -109,7 +109,7 @@ mod tests {
         expenses.meter(Purpose::FirstLooks).charge(0.5);
         assert_eq!(expenses.solver_seconds(), 42.25);
         let text = told(&expenses.listed()).expect("something was spent");
-        assert_eq!(text, "Solvers took 42 s of CPU time: first looks 2 s, confirmation 40 s.");
+        assert_eq!(text, "Solvers took 42 s of CPU time: quick checks 2 s, confirmation 40 s.");
         let json = serde_json::to_value(expenses.listed()).expect("JSON");
         assert_eq!((&json[0]["purpose"], &json[0]["solver_calls"]), (&"first-looks".into(), &2.into()));
     }

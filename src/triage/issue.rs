@@ -47,7 +47,7 @@ impl Issue<'_> {
         let (failed, limit) = (profile.slow + profile.gave_up, self.confirmed.seed_limit_seconds());
         let seeds = match profile.seeds {
             0 => String::new(),
-            all => format!("; with {failed} of {all} other random seeds it comes to no answer in {limit} s either"),
+            all => format!("; with {failed} of {all} other random seeds it gives no answer in {limit} s"),
         };
         let mut text = format!(
             "{target} {} in {} of {} runs{seeds}.",
@@ -225,7 +225,7 @@ mod tests {
     fn what_was_not_measured_is_not_claimed() {
         let silent = issue("z3@5.4.1", "z3", None);
         assert!(silent.contains("Is this a regression? I don't know"), "{silent}");
-        assert!(silent.contains("no older version was asked"), "{silent}");
+        assert!(silent.contains("no older version was tried"), "{silent}");
         // Of other solvers, of newer versions and of the same with options nothing follows.
         let others =
             matrix(&[("cvc5@1.0.3", Some(0.1)), ("z3@6.0", Some(0.1)), ("z3@4.8.5 smt.arith.solver=2", Some(0.1))]);

@@ -190,9 +190,8 @@ impl Triage {
             }
         }
         if self.taken_over > 0 {
-            let (noun, verb, object) =
-                if self.taken_over == 1 { ("defect", "is", "it") } else { ("defects", "are", "them") };
-            writeln!(out, "\n{} {noun} {verb} as an earlier triage left {object}.", self.taken_over)?;
+            let (noun, verb) = if self.taken_over == 1 { ("defect", "is") } else { ("defects", "are") };
+            writeln!(out, "\n{} {noun} {verb} unchanged from an earlier triage.", self.taken_over)?;
         }
         self.write_dropped(out)?;
         if let Some(spent) = told(&self.spent) {
@@ -233,7 +232,7 @@ impl Triage {
             let _ = write!(told, ": {confirmed} confirmed");
         }
         if by_runs > 0 {
-            let _ = write!(told, ", {by_runs} confirmed by the run alone");
+            let _ = write!(told, ", {by_runs} confirmed only by the run");
         }
         if like > 0 {
             let _ = write!(told, ", {like} probably the same as an earlier one");
@@ -251,7 +250,7 @@ impl Triage {
             .iter()
             .partition(|dropped| matches!(dropped.reason, Reason::NotTried(_)) && !dropped.confirmed_by_run);
         if !self.dropped.is_empty() {
-            writeln!(out, "\nNot among them:\n")?;
+            writeln!(out, "\nNot listed above:\n")?;
         }
         for Dropped { instance, reason, confirmed_by_run } in others {
             let confirmed = if *confirmed_by_run { "confirmed by the run, but here " } else { "" };
@@ -314,7 +313,7 @@ mod tests {
         };
         assert_eq!((triage.confirmed(), triage.unlike()), (1, 1));
         insta::assert_snapshot!(triage.markdown(), @r"
-        # 2 distinct defects in 6 instances: none confirmed, 1 confirmed by the run alone, 1 probably the same as an earlier one (not finished)
+        # 2 distinct defects in 6 instances: none confirmed, 1 confirmed only by the run, 1 probably the same as an earlier one (not finished)
 
         | defect | class | times slower | complexity | bytes | instances | probably | assertions |
         | ---: | --- | ---: | ---: | ---: | ---: | --- | --- |
@@ -325,7 +324,7 @@ mod tests {
 
         1 defect is as an earlier triage left it.
 
-        Not among them:
+        Not listed above:
 
         - c: the same as b
         - f: confirmed by the run, but here not tried: the budget was used up

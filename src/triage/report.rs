@@ -165,12 +165,12 @@ impl Defect {
         } else {
             writeln!(out, "# {}\n", plain(&self.title))?;
             if self.confirmed_by_run {
-                writeln!(out, "**Confirmed by the run**: see its report there. Of the reduced form:\n")?;
+                writeln!(out, "**Confirmed by the run**: see its report there. For the reduced script:\n")?;
             }
             match self.not_confirmed.as_ref().and_then(Known::now) {
                 Some(refusal) => writeln!(out, "**Not confirmed**: {}.\n", refusal.reason)?,
                 None => {
-                    writeln!(out, "**Not tried**: the triage was stopped before its confirmation came to an end.\n")?;
+                    writeln!(out, "**Not tried**: the triage was stopped before its confirmation finished.\n")?;
                 }
             }
             write!(out, "{}{sections}", fenced("smt2", self.instance.trim_end()))?;
@@ -211,7 +211,7 @@ impl Defect {
         if self.variants.is_empty() {
             return Ok(());
         }
-        writeln!(out, "\n## The same in other words\n\n| form | answer | CPU |\n| --- | --- | ---: |")?;
+        writeln!(out, "\n## Equivalent forms\n\n| form | answer | CPU |\n| --- | --- | ---: |")?;
         for Variant { name, timed } in self.variants.iter().filter_map(Known::now) {
             writeln!(out, "| {} | {} | {:.2} s |", plain_cell(name), timed.answer.name(), timed.cpu_seconds)?;
         }
@@ -228,7 +228,7 @@ impl Defect {
         }
         if self.members.iter().filter(|member| member.reduced.is_some()).count() > 1 {
             let explained = if self.pattern.is_some() { ", or the pattern explains them" } else { "" };
-            writeln!(out, "Reduced, all of them are equal up to names and literals{explained}.\n")?;
+            writeln!(out, "After reduction, all of them are equal up to names and literals{explained}.\n")?;
         }
         writeln!(out, "| instance | bytes | bytes, reduced | complexity | complexity, reduced |")?;
         writeln!(out, "| --- | ---: | ---: | ---: | ---: |")?;
@@ -324,7 +324,7 @@ pub(super) mod tests {
         insta::assert_snapshot!(defect.markdown(None), @r"
         # z3str3 may be slow
 
-        **Not tried**: the triage was stopped before its confirmation came to an end.
+        **Not tried**: the triage was stopped before its confirmation finished.
 
         ```smt2
         (assert true)
@@ -334,7 +334,7 @@ pub(super) mod tests {
 
         ## Found as
 
-        Reduced, all of them are equal up to names and literals.
+        After reduction, all of them are equal up to names and literals.
 
         | instance | bytes | bytes, reduced | complexity | complexity, reduced |
         | --- | ---: | ---: | ---: | ---: |

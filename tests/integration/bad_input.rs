@@ -290,7 +290,7 @@ fn a_line_of_fifty_megabytes_is_read() {
     }
     // STORM repeats what it takes from a seed hundreds of times.
     let storm = program(&ground.path(), &["mutate", "storm", "--jobs", "1", "scripts/literal.smt2"]);
-    assert!(stderr(&storm).contains("no part of it is short enough"), "{}", stderr(&storm));
+    assert!(stderr(&storm).contains("no subformula is short enough"), "{}", stderr(&storm));
 }
 
 #[test]

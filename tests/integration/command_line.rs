@@ -473,13 +473,13 @@ fn reduce_says_who_does_not_have_the_property_and_why() {
     let where_it_is = "s.smt2:1:9";
     assert_one_clear_line(
         &refused("slow", "ready", "rejecting"),
-        &["rejecting@1.2.3 does not take the script: error", where_it_is],
+        &["rejecting@1.2.3 does not accept the script: error", where_it_is],
     );
-    assert_one_clear_line(&refused("slow", "rejecting", "ready"), &["rejecting@1.2.3 does not take", where_it_is]);
+    assert_one_clear_line(&refused("slow", "rejecting", "ready"), &["rejecting@1.2.3 does not accept", where_it_is]);
     assert_one_clear_line(&refused("slow", "ready", "unsure"), &["unsure@1.2.3 is not quick: unknown", "--reference"]);
     assert_one_clear_line(&refused("slow", "ready", "ready"), &["ready@1.2.3 is not slow: sat", "0.3 s"]);
     assert_one_clear_line(&refused("crash", "spinning", "ready"), &["nothing to keep", "--keep slow"]);
-    assert_one_clear_line(&refused("result", "rejecting", "ready"), &["does not take the script", where_it_is]);
+    assert_one_clear_line(&refused("result", "rejecting", "ready"), &["does not accept the script", where_it_is]);
 }
 
 #[test]
@@ -497,7 +497,7 @@ fn explain_says_if_there_is_nothing_to_explain() {
         ["explain", text(&script), "--profiles", text(&profiles), "--budget", "10ms", "--against", text(&script)];
     let (code, stderr) = run(&[&explain[..], &["--target", "rejecting", "--reference", "ready"]].concat());
     assert_eq!(code, 2, "{stderr}");
-    assert_one_clear_line(&stderr, &["s.smt2: rejecting@1.2.3 does not take the script"]);
+    assert_one_clear_line(&stderr, &["s.smt2: rejecting@1.2.3 does not accept the script"]);
     let (code, stderr) = run(&[&explain[..], &["--target", "ready", "--reference", "unsure"]].concat());
     assert_eq!(code, 0, "{stderr}");
     for words in ["is not slow for ready@1.2.3: sat", "unsure@1.2.3 does not answer", "is the same script as"] {
@@ -595,7 +595,7 @@ fn eval_prints_a_value_and_its_evidence_for_each_assertion() {
     s.smt2:4:1: true
     s.smt2:5:1: false
     s.smt2:6:1: free
-    s.smt2:6:26: unknown: the model says nothing of y
+    s.smt2:6:26: unknown: the model gives no value for y
     s.smt2:7:1: false
     ");
     insta::assert_snapshot!(eval(&["-v"]), @r"
@@ -606,8 +606,8 @@ fn eval_prints_a_value_and_its_evidence_for_each_assertion() {
         (= (div x 2) 3) is false, where (div x 2) is 1
     s.smt2:6:1: free
         (= (div x 0) 1) is free, where (div x 0) is free
-    s.smt2:6:26: unknown: the model says nothing of y
-        (= y 1) is unknown (the model says nothing of y), where y is unknown (the model says nothing of y)
+    s.smt2:6:26: unknown: the model gives no value for y
+        (= y 1) is unknown (the model gives no value for y), where y is unknown (the model gives no value for y)
     s.smt2:7:1: false
         (< x 4) is true, where x is 3
     ");

@@ -139,7 +139,11 @@ fn an_interrupted_hunt_keeps_what_it_found_and_finds_the_same_when_it_goes_on() 
     kill(Pid::from_raw(i32::try_from(process.id()).expect("a number")), Signal::SIGINT).expect("it is ours");
     let stopped = process.wait_with_output().expect("it is ours");
     assert_eq!(stopped.status.code(), Some(130), "{}", said(&stopped));
-    assert!(said(&stopped).contains("interrupted; go on: mulstringfuzz hunt --resume stopped"), "{}", said(&stopped));
+    assert!(
+        said(&stopped).contains("interrupted; resume with: mulstringfuzz hunt --resume stopped"),
+        "{}",
+        said(&stopped)
+    );
     let hunt = json(folder, "stopped").expect("a summary");
     assert_eq!((&hunt["complete"], &hunt["ended"]), (&false.into(), &"interrupted".into()));
     // From another folder, by another name.
@@ -172,14 +176,15 @@ fn bounds_are_those_of_the_whole_hunt_and_more_may_be_given() {
     let changed = output(command(folder, &["--resume", "out"]));
     assert_eq!(changed.status.code(), Some(2));
     assert!(
-        said(&changed).contains("the seeds are not those that the hunt began with: 30 files then, 31 now"),
+        said(&changed)
+            .contains("the seed files have changed in number or name since the hunt started: it had 30 and now has 31"),
         "{}",
         said(&changed)
     );
     let begun = output(begin(folder, "out", &[]));
-    assert!(said(&begun).contains("out exists already: go on with --resume out"), "{}", said(&begun));
+    assert!(said(&begun).contains("out exists already: continue with --resume out"), "{}", said(&begun));
     let none = output(command(folder, &["--resume", "seeds"]));
-    assert!(said(&none).contains("seeds is no run directory: it has no hunt.toml"), "{}", said(&none));
+    assert!(said(&none).contains("seeds is not a run directory: it has no hunt.toml"), "{}", said(&none));
 }
 
 #[test]

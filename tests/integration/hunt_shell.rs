@@ -150,8 +150,8 @@ fn a_crash_that_does_not_come_again_is_not_laid_on_the_question_for_a_model() {
     assert!(page.starts_with(title), "{page}\n{}", printed(&output));
     assert!(!page.contains("only when it is asked"), "{page}");
     assert!(page.contains("signal 11\nhalf a word"), "what was seen is kept: {page}");
-    assert!(page.contains("| crash (once, and not when it was asked again) | - |"), "{page}");
-    let again = "## Answers when all were asked again\n\n";
+    assert!(page.contains("| crash (once; not reproduced) | - |"), "{page}");
+    let again = "## Solver results of the second run\n\n";
     assert!(page.split_once(again).is_some_and(|(_, again)| again.contains("| sat | holds |")), "{page}");
     let json: serde_json::Value = serde_json::from_str(&read(folder.path(), "hunt.json")).expect("JSON");
     assert_eq!(json["defects"][0]["once"], true, "{json}");
@@ -163,10 +163,10 @@ fn a_wrong_answer_that_does_not_come_again_is_said_to_have_been_seen_once() {
     let does = first_only(place.path(), "echo unsat; exit", SAT);
     let (output, folder) = hunted(&[script("", "(check-sat)")], &[("seldom", &does), ("honest", SAT)], &[]);
     let page = read(folder.path(), "findings/001/finding.md");
-    let title = "# seldom@1.2.3 answers unsat, but honest@1.2.3's model satisfies every assertion: seen once, and not when \
-                 all were asked again\n";
+    let title = "# seldom@1.2.3 answers unsat, but honest@1.2.3's model satisfies every assertion: seen once, and \
+         not reproduced\n";
     assert!(page.starts_with(title), "{page}\n{}", printed(&output));
-    let (before, after) = page.split_once("## Answers when all were asked again").expect("two tables");
+    let (before, after) = page.split_once("## Solver results of the second run").expect("two tables");
     assert!(before.contains("| unsat | - |") && after.contains("| sat | holds |"), "{page}");
 }
 
@@ -180,7 +180,7 @@ fn a_wrong_model_has_the_kind_that_its_smallest_instance_shows() {
     let page = read(folder.path(), "findings/001/finding.md");
     assert!(page.contains("with a model that does not hold, and slow@1.2.3 answers unsat\n"), "{page}");
     assert!(page.contains("\nsolution-unsoundness: wrong@1.2.3"), "{page}");
-    assert!(page.contains("On the instance as it was found it was invalid-model."), "{page}");
+    assert!(page.contains("Before reduction, the finding was invalid-model."), "{page}");
     assert!(printed(&output).contains("| solution-unsoundness |"), "{}", printed(&output));
     let json: serde_json::Value = serde_json::from_str(&read(folder.path(), "hunt.json")).expect("JSON");
     assert_eq!(

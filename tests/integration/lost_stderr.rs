@@ -120,7 +120,7 @@ fn nearly_always(does: &str, options: &[&str]) -> (Option<i32>, String, serde_js
 fn a_run_whose_target_is_killed_nearly_always_ends_and_says_who_did_not_refuse() {
     let (code, said, summary) = nearly_always("kill -9 $$", &["--no-hunt"]);
     assert_eq!(code, Some(3), "{said}");
-    assert!(said.contains("somebody kills the target") && !said.contains("the target refuses"), "{said}");
+    assert!(said.contains("the target was killed from outside in") && !said.contains("the target refuses"), "{said}");
     assert!(summary["killed"].as_u64() >= Some(11) && summary["stop_reason"] == "failed", "{summary}");
 }
 

@@ -196,7 +196,13 @@ fn versions_are_compared_and_findings_become_few_defects() {
     assert_eq!(defects.as_array().map(Vec::len), Some(1), "two instances of one defect: {defects:#}");
     assert_eq!(defects[0]["severity"]["members"], 2);
     let report = fs::read_to_string(out.join("clusters/001/report.md")).expect("a report");
-    for words in ["## Random seeds", "## The same in other words", "## Other versions", "## Found as", "No output of"] {
+    for words in [
+        "## Random seeds",
+        "## Equivalent forms",
+        "## Other versions",
+        "## Found as",
+        "Neither solver reports an error",
+    ] {
         assert!(report.contains(words), "{words}: {report}");
     }
     // Once more: what was reduced is not reduced again, and says the same.

@@ -145,7 +145,7 @@ fn what_came_after_the_search_counts_to_the_budget_of_a_run_that_is_resumed() {
     fs::write(&hunt, judged.to_string()).expect("a hunt");
     let resumed = program(folder.path(), &["fuzz", "--resume", "run", "--profiles", "own.toml"]);
     assert_done(&resumed);
-    assert!(stderr(&resumed).contains("hunt: left out, because the budget is used up"), "{}", stderr(&resumed));
+    assert!(stderr(&resumed).contains("hunt: skipped, because the budget is used up"), "{}", stderr(&resumed));
     let after = read();
     assert_eq!((&after["wrong_answers"], &after["hunt"]), (&before["wrong_answers"], &before["hunt"]));
     assert!(after["afterwards_seconds"].as_f64() >= Some(90.0), "{after}");
@@ -157,11 +157,8 @@ fn what_came_after_the_search_counts_to_the_budget_of_a_run_that_is_resumed() {
 #[test]
 fn a_run_ends_in_plain_words_where_its_target_prints_nothing_or_is_told_to_end() {
     for (target, words) in [
-        (
-            "exit 0",
-            "the target refuses 10 of 10 scripts of generation 0; of the last it says: error (printed no answer)",
-        ),
-        ("kill -TERM $$", "somebody kills the target: 10 of 10 runs of generation 0"),
+        ("exit 0", "the target refuses 10 of 10 scripts of generation 0; its last message: error (printed no answer)"),
+        ("kill -TERM $$", "the target was killed from outside in 10 of 10 runs of generation 0"),
     ] {
         let folder = solvers(target);
         let common = ["fuzz", "--out", "run", "--profiles", "own.toml", "--target", "mine", "--reference", "other"];

@@ -27,7 +27,7 @@ fn runs_and_hunts_below_a_folder_are_told_one_by_one() {
     let seed = "(declare-fun x () (_ BitVec 8))\n(assert (= x (bvmul x #x03)))\n(check-sat)\n";
     fs::write(folder.join("seeds/1.smt2"), seed).expect("a file");
     let (code, _, stderr) = run(folder, &["status", "seeds"]);
-    assert_eq!((code, stderr.trim()), (Some(2), "error: seeds: no run and no hunt is in it"));
+    assert_eq!((code, stderr.trim()), (Some(2), "error: seeds: it contains no run or hunt"));
 
     let hunt = "hunt --seeds seeds --solver quick --profiles own.toml --strategy none --out runs/hunt";
     let (code, _, stderr) = run(folder, &hunt.split(' ').collect::<Vec<_>>());

@@ -63,7 +63,7 @@ fn an_executable_is_a_solver_by_its_path_and_anything_else_is_told_how_to_be_one
     };
     let (output, out) = fuzz(&format!("{} smt.arith.solver=2", z3.display()), "own");
     assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));
-    assert!(stderr(&output).contains("the run goes on without coverage"), "{}", stderr(&output));
+    assert!(stderr(&output).contains("the run continues without coverage"), "{}", stderr(&output));
     assert!(!stdout(&output).contains("lines covered"), "nothing counts lines: {}", stdout(&output));
     let environment = fs::read_to_string(out.join("environment.json")).expect("what it was measured with");
     assert!(environment.contains("5.4.1") && environment.contains("smt.arith.solver=2"), "{environment}");

@@ -78,7 +78,7 @@ fn only_the_unknown_option_is_dropped_and_an_error_has_its_reason() {
     let folder = Folder::new("(set-option :fmf-bound true)(set-option :smt.mbqi false)(check-sat)", &SOLVERS);
     folder.write("b.smt2", "(check-sat-using nosuch)");
     let said = folder.run("matrix a.smt2 b.smt2 --solver z3@5.5.0");
-    has(&said, &["| a | sat", "z3@5.5.0 does not take (set-option :fmf-bound true)", "- b, z3@5.5.0: (error"]);
+    has(&said, &["| a | sat", "z3@5.5.0 does not accept (set-option :fmf-bound true)", "- b, z3@5.5.0: (error"]);
     assert!(!said.contains("mbqi"), "{said}");
 }
 
@@ -102,7 +102,7 @@ fn a_good_version_must_answer_the_input_and_the_result() {
     folder.run(keep);
     assert!(!folder.read("b.smt2").contains("false"));
     folder.write("a.smt2", format!("(declare-const a String)(assert {SLOW})(check-sat)"));
-    has(&folder.ends(2, &format!("{keep} --good z3@5.5.0 --good-limit 200ms")), &["is no good version"]);
+    has(&folder.ends(2, &format!("{keep} --good z3@5.5.0 --good-limit 200ms")), &["is not a good version"]);
 }
 
 #[test]
@@ -139,8 +139,5 @@ fn a_tactic_that_z3_lacks_and_an_option_of_meaning_contradict_nobody() {
         Folder::new("(set-option :rewriter.hi_div0 false)(assert (= (bvudiv #x1 #x0) #x3))(check-sat)", &SOLVERS);
     assert!(folder.json(&format!("matrix a.smt2 {BOTH}"))["rows"][0]["contradiction"].is_null());
     folder.write("a.smt2", "(check-sat-using nosuch)");
-    has(
-        &folder.run("matrix a.smt2 --answers --solver z3@5.5.0"),
-        &["is asked without the script's options and tactics"],
-    );
+    has(&folder.run("matrix a.smt2 --answers --solver z3@5.5.0"), &["runs without the script's options and tactics"]);
 }

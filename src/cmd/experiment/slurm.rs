@@ -64,7 +64,7 @@ pub struct CancelArgs {
 /// Cancels the jobs, and says on `output` which.
 pub(super) fn cancel(args: &CancelArgs, output: &mut dyn Write) -> anyhow::Result<()> {
     let cancelled = slurm::cancel(&args.which.folder()?)?;
-    writeln!(output, "{}", said_of_cancelled(&cancelled, args.json)).context("cannot write what was cancelled")
+    writeln!(output, "{}", said_of_cancelled(&cancelled, args.json)).context("cannot print the cancelled jobs")
 }
 
 fn said_of_cancelled(jobs: &[u64], json: bool) -> String {

@@ -94,7 +94,8 @@ fn fresh_formulas_need_no_seeds_and_are_shaped_by_the_plan() {
     assert!(complaint("'qf-abv'", "'qf-xyz'").contains("`generator` must be one of the logics"));
     assert!(complaint("references", "reference").contains("`reference`"));
     assert!(
-        complaint("minimise-with = 'ddsmt'", "minimise-with = 'ddsmt', reduce-by = 'ddmin'").contains("one of them")
+        complaint("minimise-with = 'ddsmt'", "minimise-with = 'ddsmt', reduce-by = 'ddmin'")
+            .contains("give only one of them")
     );
     assert!(complaint("trusted = ['yices', 'z3', 'cvc5']\n", "").contains("`reduce-by` needs `trusted` solvers"));
 }
@@ -119,7 +120,9 @@ fn solvers_are_compared_on_fresh_formulas_or_hunt_for_defects() {
     assert!(complaint("qf-abv", "qf-what").contains("arm `a`: `generator` must be one of the logics"));
     assert!(complaint("max-width = 9", "max-width = 9, min-width = 10").contains("--min-width is 10"));
     assert!(complaint("'fuzzsmt'", "'typefuzz'").contains("`solvers` are compared on fresh formulas"));
-    assert!(complaint("'answers'", "'sizes'").contains("the table `sizes` is not of these hunts, which compare"));
+    assert!(
+        complaint("'answers'", "'sizes'").contains("the table `sizes` does not apply to these hunts, which compare")
+    );
     assert!(complaint("instances = 5", "minimise-with = 'ddsmt'").contains("`minimise-with` needs a [[defect]]"));
     let both = SPEC.replacen("depth = 7", "solvers = ['z3']", 1).replacen("'iterations', 'sizes'", "'answers'", 1);
     assert!(read(&both).unwrap_err().to_string().contains("`solvers` are compared on fresh formulas"));
@@ -135,9 +138,12 @@ fn what_is_wrong_is_named() {
     assert!(unknown.contains("line 14, column 10") && unknown.contains("`minimize`"), "{unknown}");
     assert!(complaint("'refutation-unsoundness'", "'wrong'").contains("line 19, column 8"));
     assert!(complaint("name = 'e'", "name = 'd'").contains("two defects are called `d`"));
-    assert!(complaint("name = 'e'", "name = 'e/f'").contains("`e/f` is no name for a defect"));
+    assert!(complaint("name = 'e'", "name = 'e/f'").contains("`e/f` is not a valid name for a defect"));
     assert!(complaint("'seed.smt2'", "'none.smt2'").contains("the defect `d` has no seed"));
-    assert!(complaint("'sizes'", "'results'").contains("the table `results` is of campaigns, and these are hunts"));
+    assert!(
+        complaint("'sizes'", "'results'")
+            .contains("the table `results` is for campaigns, but this experiment runs hunts")
+    );
     assert!(complaint("repeats = 2", "repeats = 2\nmeasure-limit = '1s'").contains("are for campaigns"));
     assert!(complaint("name = 'both'", "name = 'depth-4-assertions-16'").contains("two arms are called"));
     assert!(complaint("[16]", "[0]").contains("arm `depth-4-assertions-0`: `assertions` must be 1 or more"));
@@ -147,7 +153,7 @@ fn what_is_wrong_is_named() {
         assert!(nothing.contains("arm `both`: `minimise-with` needs a command"), "{nothing}");
     }
     let number = complaint("limit = '2s'", "minimise-with = 7");
-    assert!(number.contains("a command is one text or a list of words"), "{number}");
+    assert!(number.contains("a command is a string or a list of words"), "{number}");
     let alone = complaint("limit = '2s'", "minimise-with = 'ddsmt'");
     assert!(alone.contains("arm `both`: `minimise-with` needs a `second-solver` of the defect `d`"), "{alone}");
     let first_only = SPEC.replacen("limit = '2s'", "minimise-with = 'ddsmt'", 1);

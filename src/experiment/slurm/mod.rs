@@ -203,7 +203,7 @@ impl Slurm {
         let number = |line: &str| line.trim().split(';').next().and_then(|job| job.parse().ok());
         printed.lines().rev().find_map(number).ok_or_else(|| ExperimentError::Slurm {
             program: "sbatch".into(),
-            reason: format!("it told no job's number: {}", printed.trim()),
+            reason: format!("it printed no job number: {}", printed.trim()),
         })
     }
 }

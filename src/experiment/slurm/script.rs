@@ -108,7 +108,7 @@ say() {
     echo "$(date '+%F %T') $run, job $job, restart $restart: $*"
 }
 
-# Whatever the cluster tells us, the run is told once more, in a way that it may have heard already.
+# Pass every signal on to the run as USR1, which is harmless if the run got the signal too.
 told=
 worker=
 pass_on() {
@@ -124,7 +124,7 @@ while :; do
     told=
     wait "$worker"
     code=$?
-    # A signal ends `wait` before the run: only a wait that none has ended tells the exit code.
+    # A signal ends `wait` before the run: only an uninterrupted wait gives the exit code.
     [ -z "$told" ] && break
 done
 

@@ -37,7 +37,7 @@ pub struct Queue {
 }
 
 /// What is said of a job that Slurm has forgotten.
-const FORGOTTEN: &str = "Slurm knows the job no more";
+const FORGOTTEN: &str = "Slurm no longer knows the job";
 /// What Slurm says when it is asked for such a job.
 const UNKNOWN_JOB: &str = "Invalid job id";
 /// Bytes at the end of a log in which the reason of a failure is looked for.

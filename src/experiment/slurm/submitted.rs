@@ -15,7 +15,7 @@ impl fmt::Display for Submitted {
             tables.map(|job| format!("submitted the tables as job {job}")),
             (*queued > 0).then(|| format!("{queued} runs are in the queue already")),
             (*elsewhere > 0)
-                .then(|| format!("{elsewhere} runs are left out: processes outside of the queue work on them")),
+                .then(|| format!("{elsewhere} runs are skipped: processes outside the queue are working on them")),
         ];
         lines.into_iter().flatten().try_for_each(|line| writeln!(out, "{line}"))
     }
@@ -32,7 +32,7 @@ mod tests {
         submitted 3 runs as job 12
         submitted the tables as job 13
         2 runs are in the queue already
-        1 runs are left out: processes outside of the queue work on them
+        1 runs are skipped: processes outside the queue are working on them
         ");
         assert_eq!(Submitted::default().to_string(), "no run to submit\n");
     }

@@ -31,11 +31,11 @@ impl Spec {
             (None, None) => CAMPAIGNS,
             (Some(_), None) => HUNTS,
             (None, Some(_)) => COVERAGE,
-            (Some(_), Some(_)) => return Err("it has [hunt] and [coverage]: an experiment is of one of them".into()),
+            (Some(_), Some(_)) => return Err("it has [hunt] and [coverage]: give only one of them".into()),
         };
         if let Some(compute) = self.compute.iter().find(|compute| compute.kind() != these) {
             let (table, others) = (compute.name(), compute.kind());
-            return Err(format!("the table `{table}` is of {others}, and these are {these}"));
+            return Err(format!("the table `{table}` is for {others}, but this experiment runs {these}"));
         }
         let covering = self.scale.values().any(|scale| !is_default(&scale.coverage))
             || self.arm.iter().any(|arm| arm.strategy.is_some() || !arm.union.is_empty());
@@ -85,7 +85,7 @@ impl Spec {
         match &self.baseline {
             None => return Err("campaigns need a `baseline`, one of the arms".into()),
             Some(name) if self.arm.iter().all(|arm| arm.name != *name) => {
-                return Err(format!("the baseline `{name}` is none of its arms"));
+                return Err(format!("the baseline `{name}` is not one of its arms"));
             }
             Some(_) => {}
         }
@@ -95,7 +95,9 @@ impl Spec {
             }
         }
         if self.hunts() {
-            return Err("`grid`, `defect` and `hunt` are for hunts: give [hunt], what all hunts have in common".into());
+            return Err(
+                "`grid`, `defect` and `hunt` are for hunts: add [hunt] with the settings that all hunts share".into()
+            );
         }
         Ok(())
     }
@@ -111,7 +113,7 @@ impl Spec {
         }
         if let Some(table) = self.compute.iter().find(|table| compares != (**table == Compute::Answers)) {
             let these = if compares { "compare solvers on fresh formulas" } else { "are for a [[defect]] each" };
-            return Err(format!("the table `{}` is not of these hunts, which {these}", table.name()));
+            return Err(format!("the table `{}` does not apply to these hunts, which {these}", table.name()));
         }
         for (index, defect) in self.defect.iter().enumerate() {
             check_name(&defect.name, "a defect")?;
@@ -137,15 +139,17 @@ mod tests {
     #[test]
     fn what_is_wrong_is_named() {
         let complaint = |text: &str| read(text).unwrap_err().to_string();
-        assert!(complaint(&SPEC.replace("baseline = 'a'", "baseline = 'c'")).contains("`c` is none of its arms"));
+        assert!(complaint(&SPEC.replace("baseline = 'a'", "baseline = 'c'")).contains("`c` is not one of its arms"));
         assert!(complaint(&SPEC.replace("name = 'b'", "name = 'a'")).contains("two arms are called `a`"));
-        assert!(complaint(&SPEC.replace("name = 'b'", "name = '../b'")).contains("`../b` is no name for an arm"));
+        assert!(
+            complaint(&SPEC.replace("name = 'b'", "name = '../b'")).contains("`../b` is not a valid name for an arm")
+        );
         assert!(complaint(&SPEC.replace("repeats = 2", "repeat = 2")).contains("line 7, column 1"));
         assert!(complaint(&SPEC.replace("baseline = 'a'\n", "")).contains("campaigns need a `baseline`"));
         assert!(complaint(&SPEC.replace("measure-limit = '2s'\n", "")).contains("a `measure-limit` above 0"));
         assert!(complaint(&SPEC.replace("'results'", "'sizes'")).contains("the table `sizes` is of hunts"));
         let alone = SPEC.replace("name = 'b'", "name = 'b'\ntriage = { budget = '1s' }");
-        assert!(read(&alone).unwrap().plan("small").unwrap_err().to_string().contains("only the scale can say"));
+        assert!(read(&alone).unwrap().plan("small").unwrap_err().to_string().contains("only the scale can enable"));
         let short = SPEC.replace("repeats = 2", "repeats = 2\ntriage = { total = '10s' }");
         assert!(read(&short).unwrap().plan("small").unwrap_err().to_string().contains("must be above"));
         assert!(complaint(&SPEC.replace("name = 'b'", "name = 'b'\nhunt = { depth = 4 }")).contains("are for hunts"));

@@ -244,9 +244,10 @@ fn note(answered: &Answered<'_>) -> String {
     };
     let arms: Vec<String> = answered.plan.arms.iter().map(of_arm).collect();
     format!(
-        "Formulas: {}. Wrong is `unsat` to what a model satisfies, or `sat` with a model that does not hold where another \
-         solver says `unsat`; models: `sat` with such a model where nobody says `unsat`; undecided: solvers contradict each \
-         other, and no model tells who is wrong; –: not asked, or none was answered. {} of {} runs are finished.",
+        "Formulas: {}. Wrong: `unsat` although a model satisfies the formula, or `sat` with an invalid model while \
+         another solver says `unsat`. Models: `sat` with an invalid model while no solver says `unsat`. Undecided: \
+         the solvers disagree, and no model shows which is wrong. –: the solver was not run, or answered no formula. \
+         {} of {} runs are finished.",
         arms.join("; "),
         answered.runs.len(),
         answered.plan.tasks().count()
@@ -268,7 +269,7 @@ fn findings(answered: &Answered<'_>) -> Table {
     let headings = ["Finding", "Kind", "Solver", "Like", "Times", "Bytes as found", "Bytes"];
     Table {
         name: "findings".into(),
-        title: "What was found, each made small".into(),
+        title: "Reduced findings".into(),
         note: "Like: an earlier finding of the same run that is probably the same defect.".into(),
         headings: headings.map(str::to_owned).to_vec(),
         rows,

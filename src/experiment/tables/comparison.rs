@@ -89,8 +89,8 @@ fn table(collected: &Collected<'_>, measure: &Measure) -> Table {
         title: format!("{} against {}", measure.heading(), baseline.arm.label()),
         note:
             "Median with the 95 % percentile-bootstrap interval; two-sided Mann-Whitney U test, its p also corrected \
-               for the number of arms (Holm); A12: how likely a run of the method has the larger value (Vargha and \
-               Delaney; 0.5 is no difference)."
+             for the number of arms (Holm); A12: the probability that a run of the method has the larger value \
+             (Vargha and Delaney; 0.5 is no difference)."
                 .into(),
         headings: headings.map(str::to_owned).into(),
         rows,

@@ -76,10 +76,10 @@ fn shares(covering: &Covering<'_>) -> Table {
     let headings = ["Arm"].into_iter().chain(KINDS.map(|kind| kind.heading)).chain(["Scripts", "CPU seconds"]);
     Table {
         name: "coverage".into(),
-        title: "Lines, functions and branches that are covered".into(),
+        title: "Covered lines, functions and branches".into(),
         note: format!(
-            "Of {}, per cent of all that it has; medians over the repeats, in parentheses the paper's. A union is what its \
-             parts cover together in a repeat. {} {}.",
+            "Coverage of {} in per cent: medians over the repeats, with the paper's values in parentheses. A union \
+             is the combined coverage of its parts within a repeat. {} {}.",
             covering.solver(),
             refusals(covering),
             covering.finished()
@@ -115,14 +115,14 @@ fn refusals(covering: &Covering<'_>) -> String {
     let ended = covering.answered(&["timeout", "memout"]);
     let lost = match without {
         0 => String::new(),
-        without => format!(" {} left no counters, and count as nothing.", grouped(without as f64, 0)),
+        without => format!(" {} wrote no counters and add no coverage.", grouped(without as f64, 0)),
     };
     let barren = match covering.seeds_left_out() {
         0 => String::new(),
         seeds => format!(" Some seeds gave no scripts (at most {} in a run).", counted(seeds, "seed")),
     };
     format!(
-        "Of {} scripts the solver refused {}, and {} were at the limit of time or memory; what these cover until then \
+        "Of {} scripts the solver refused {}, and {} hit the time or memory limit; their coverage up to that point \
          counts.{lost}{barren}",
         grouped(scripts as f64, 0),
         grouped(refused as f64, 0),
@@ -157,7 +157,7 @@ fn only_here(covering: &Covering<'_>) -> Result<Table, CoverageError> {
     Ok(Table {
         name: "only-here".into(),
         title: "Lines that the row's arm covers and the column's does not".into(),
-        note: "Medians over the repeats. Two arms of which each has such lines are complementary.".into(),
+        note: "Medians over the repeats. Two arms are complementary if each covers lines that the other misses.".into(),
         headings: ["only in".to_owned()].into_iter().chain(labels).collect(),
         rows,
         columns: vec!["arm", "other", "repeats", "lines", "least_lines", "functions", "branches"],
@@ -195,8 +195,8 @@ fn gains(covering: &Covering<'_>) -> Table {
     Table {
         name: "gains".into(),
         title: "How much more one arm covers than another, in percentage points".into(),
-        note: "Medians over the repeats, of differences within a repeat; in parentheses in how many of them the first covers \
-               more, in brackets the paper's difference."
+        note: "Medians of the differences within each repeat. In parentheses: the repeats in which the first arm \
+             covers more. In brackets: the paper's difference."
             .into(),
         headings: ["Arms"].into_iter().chain(KINDS.map(|kind| kind.heading)).map(str::to_owned).collect(),
         rows,

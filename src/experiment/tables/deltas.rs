@@ -123,14 +123,14 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
     let headings = ["Defect", "Reducer", "f", "c", "bytes", "t in s", "s in bytes", "r"];
     Table {
         name: "deltas".into(),
-        title: "Formulas that show a defect, and what reducers make of them".into(),
+        title: "Reducers compared on formulas that show a defect".into(),
         note: format!(
-            "f: formulas, at most {MOST_OF_A_CLASS} of a class; of one defect all reducers have the same. c: bug classes \
-             among the results: the messages of a crash, or the sets of operators that are left of a wrong answer. bytes: the \
-             formulas as they were found, on average. t: CPU seconds of the reducer with all that it ran. s: bytes that are \
-             left; a formula that was not made smaller counts as it was found. r: bytes that were taken away. Of t, s and r \
-             the mean, and in parentheses the median. The paper's t is a time of its own machine, and its formulas are in \
-             SMT-LIB 1.2. {}.",
+            "f: formulas, at most {MOST_OF_A_CLASS} per class; all reducers get the same formulas for a defect. c: \
+             bug classes among the results, by crash message or, for wrong answers, by the set of remaining \
+             operators. bytes: mean size before reduction. t: CPU seconds of the reducer and its child processes. s: \
+             bytes after reduction; a formula that was not reduced counts at its original size. r: bytes removed. t, \
+             s and r are means, with medians in parentheses. The paper measured t on its own machine, and its \
+             formulas are in SMT-LIB 1.2. {}.",
             hunted.finished()
         ),
         headings: headings.map(str::to_owned).to_vec(),

@@ -71,9 +71,8 @@ fn curves(arms: &[Found<'_>], finished: &str) -> Table {
         name: "discovery".into(),
         title: "Distinct confirmed defects by the solver time of the search".into(),
         note: format!(
-            "Means over the runs, at so many CPU seconds that the search was charged with, lessons included. A defect \
-             counts from the moment on in which the first of the instances was evaluated that the triage puts under it. \
-             {finished}."
+            "Means over the runs after the given CPU seconds of search, including pattern learning. A defect counts \
+             from the evaluation of the first instance that the triage assigns to it. {finished}."
         ),
         headings,
         rows,
@@ -99,8 +98,8 @@ fn times(arms: &[Found<'_>], finished: &str) -> Table {
         name: "discovery-times".into(),
         title: "Solver time of the search until the k-th distinct confirmed defect".into(),
         note: format!(
-            "Medians over the runs, in CPU seconds that the search was charged with: by then half of the runs had found so \
-             many. {finished}."
+            "Medians over the runs, in CPU seconds charged to the search: by then, half of the runs had found k \
+             defects. {finished}."
         ),
         headings,
         rows,

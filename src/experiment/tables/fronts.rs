@@ -53,11 +53,11 @@ pub(super) fn table(collected: &Collected<'_>) -> Result<Table, ExperimentError>
     let headings = ["Method", "Runs", "Front size", "Mean distance", "Nearest neighbour", "Hypervolume"];
     Ok(Table {
         name: "fronts".into(),
-        title: "How the Pareto fronts lie".into(),
+        title: "Spread of the Pareto fronts".into(),
         note: format!(
-            "Medians over the runs. Objectives (t-score, lines covered, negative complexity) are normalised to [0, 1] \
-             over the fronts of all arms; mean distance between members, and to the nearest other member: the larger, \
-             the more scattered. {}.",
+            "Medians over the runs. Objectives (t-score, lines covered, negative complexity) are normalised to [0, \
+             1] over the fronts of all arms. The distances are the mean between all members and the mean to the \
+             nearest member; larger values mean a wider spread. {}.",
             collected.finished()
         ),
         headings: headings.map(str::to_owned).into(),

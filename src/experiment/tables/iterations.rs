@@ -108,8 +108,8 @@ fn note(hunted: &Hunted<'_>) -> String {
         format!(" within at most {instances} instances, {limit} of CPU time each")
     });
     format!(
-        "Medians over the runs of all defects, then of each; in parentheses how many runs found the defect{sizes}, if not \
-         all did; – where half of them did not. {}.",
+        "Medians over the runs, for all defects together and then for each. In parentheses: how many runs found the \
+         defect{sizes}, if not all did. –: half of the runs did not find it. {}.",
         hunted.finished()
     )
 }

@@ -38,11 +38,10 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
     ];
     Table {
         name: "rediscovered".into(),
-        title: "Known defects that are found again (RQ2)".into(),
+        title: "Known defects that were rediscovered (RQ2)".into(),
         note: format!(
-            "A run has found the known defect if the version in which it is fixed says sat to one of its findings, each of \
-             which is asked about as it was found. Found again: {found_again} of {}; in the paper 6 of 21 that were \
-             reported in three months. {}.",
+            "A run rediscovers a known defect if the version with the fix answers sat on one of the run's unreduced \
+             findings. Found again: {found_again} of {}; in the paper 6 of 21 that were reported in three months. {}.",
             counted(known.len(), "defect"),
             hunted.finished()
         ),

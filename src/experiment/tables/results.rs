@@ -19,8 +19,8 @@ const COLUMNS: [Measure; 8] = [
     Measure::CORE_SECONDS,
 ];
 /// What the column of the triage is.
-const TOLD: &str = " Distinct: defects that a triage of all candidates of the run tells apart and confirms, within its \
-                    own budget of solver time.";
+const TOLD: &str = " Distinct: defects that remain after a triage has deduplicated and confirmed all candidates of \
+     the run, within its own budget of solver time.";
 /// What stands where there is no number.
 const NONE: &str = "–";
 
@@ -60,14 +60,15 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
         name: "results".into(),
         title: plan.title.clone(),
         note: format!(
-            "Means over the runs; in parentheses what the paper found. {}. CPU limit in the search {} (so that the \
-             t-score is at most {}; in the paper 5s and 10s); Num_timeout: members of the result set on which the target \
-             ran out of time (or memory) in {} of CPU time (in the paper 40m); Defects: those of them that the reference answered \
-             within a tenth of that. Avg_tScore is Eq. 1 in every row; where the search is by the target's time alone \
-             (StringFuzz's default, only time) the paper prints that time, at most 5s. Eq. 1 saturates: among scripts that \
-             time out it differs by the reference's milliseconds alone, which jitter. All arms have the same solver time, \
-             of the runs that their search looks at; Core time is the CPU time that a search really took, with runs that \
-             others look at, repeated timings, and our own work (RQ3).{}",
+            "Means over the runs; the paper's values are in parentheses. {}. CPU limit in the search {} (so that the \
+             t-score is at most {}; in the paper 5s and 10s); Num_timeout: members of the result set on which the \
+             target ran out of time (or memory) in {} of CPU time (in the paper 40m); Defects: those of them that \
+             the reference answered within a tenth of that. Avg_tScore is Eq. 1 in every row; where the search is by \
+             the target's time alone (StringFuzz's default, only time) the paper prints that time, at most 5s. Eq. 1 \
+             saturates: among scripts that time out it differs only by the reference's milliseconds, which are \
+             noisy. All arms get the same solver time, counting only the solver runs that their search uses. Core \
+             time is the total CPU time of a search, including other solver runs, repeated timings and the fuzzer's \
+             own work (RQ3).{}",
             collected.finished(),
             format_duration(limit),
             format_duration(limit * 2),

@@ -92,13 +92,14 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
     rows.push(row);
     Table {
         name: "sizes".into(),
-        title: "Sizes of instances as they were found and minimised: bytes / assertions / depth".into(),
+        title: "Instance sizes before and after reduction: bytes / assertions / depth".into(),
         note: format!(
-            "Medians over the repeats; within a repeat all have the same instance to minimise. Depth: nesting of \
-             connectives, 0 for a predicate. – where no instance of fewer bytes came out, in parentheses of how many runs \
-             one did, whose sizes these are. Reductions: bytes that were taken away, none where no smaller instance came \
-             out, over the defects; in parentheses what the paper says of its own defects. CPU seconds: of all runs \
-             together, of solvers in our minimising, of the whole process with all that it ran in another's. {}.",
+            "Medians over the repeats; within a repeat, all arms reduce the same instance. Depth: nesting of \
+             connectives, 0 for a predicate. –: no run produced a smaller instance. If only some did, their number \
+             is in parentheses and the sizes are theirs. Reductions: the share of bytes removed, over all defects, \
+             and zero where no smaller instance was produced; the paper's values for its own defects are in \
+             parentheses. CPU seconds: the total of all runs, counting solver time for the built-in reducer and the \
+             whole process tree for an external one. {}.",
             hunted.finished()
         ),
         headings,

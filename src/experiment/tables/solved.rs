@@ -37,8 +37,9 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
         name: "solved".into(),
         title: "How much of the result sets the target solves (RQ1, Fig. 3)".into(),
         note: format!(
-            "Members of the result set that the target answers with sat or unsat, per cent, within a second and within {limit} \
-             of CPU time; means over the runs, in parentheses what the paper says of Fig. 3 (within 40m). {}.",
+            "Percentage of the result set that the target answers with sat or unsat within a second and within \
+             {limit} of CPU time. Means over the runs; the paper's values for Fig. 3 (within 40m) are in \
+             parentheses. {}.",
             collected.finished()
         ),
         headings: ["Method", "Runs", "Solved in 1 s", &format!("Solved in {limit}")].map(str::to_owned).to_vec(),

@@ -47,8 +47,8 @@ pub const PRESETS: &[Preset] = &[
     row("qf-ax", "QF_AX", "FuzzSMT: arrays of declared sorts", &[extensional]),
     row("qf-uf", "QF_UF", "FuzzSMT: declared sorts and functions", &[uninterpreted, one_function]),
     row("qf-uflia", "QF_UFLIA", "FuzzSMT: linear integers and functions", &[integers, one_function]),
-    row(OF_STRINGS, "QF_SLIA", "In layers as FuzzSMT's: strings, integers and regular expressions", &[strings]),
-    row("qf-fp", "QF_FP", "In layers as FuzzSMT's: floating-point numbers", &[floats]),
+    row(OF_STRINGS, "QF_SLIA", "Layered like FuzzSMT: strings, integers and regular expressions", &[strings]),
+    row("qf-fp", "QF_FP", "Layered like FuzzSMT: floating-point numbers", &[floats]),
 ];
 
 const fn row(name: &'static str, logic: &'static str, about: &'static str, parts: &'static [Make]) -> Preset {

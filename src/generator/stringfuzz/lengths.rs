@@ -37,7 +37,7 @@ impl Shape for Lengths {
     fn check(&self) -> Result<(), InvalidParameters> {
         let Lengths { variables, min_length, max_length, concats, .. } = *self;
         InvalidParameters::unless(min_length <= max_length, || {
-            format!("the least length is {min_length}, the greatest {max_length}")
+            format!("the minimum length is {min_length}, but the maximum is {max_length}")
         })?;
         InvalidParameters::unless(concats <= variables / 2, || {
             format!("{variables} variables make at most {} concatenations", variables / 2)

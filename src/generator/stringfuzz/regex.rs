@@ -55,7 +55,8 @@ impl FromStr for Operators {
         let mut operators = Vec::new();
         for letter in letters.chars() {
             let known = LETTERS.iter().find(|(each, _)| *each == letter);
-            let (_, operator) = known.ok_or_else(|| format!("{letter:?} is none of the letters s, p, u, i and c"))?;
+            let (_, operator) =
+                known.ok_or_else(|| format!("{letter:?} is not one of the letters s, p, u, i and c"))?;
             if !operators.contains(operator) {
                 operators.push(*operator);
             }
@@ -201,7 +202,7 @@ impl Shape for Regex {
     fn check(&self) -> Result<(), InvalidParameters> {
         let Regex { lit_min, lit_max, .. } = *self;
         InvalidParameters::unless(lit_min <= lit_max, || {
-            format!("the least length of a literal is {lit_min}, the greatest {lit_max}")
+            format!("the minimum length of a literal is {lit_min}, but the maximum is {lit_max}")
         })
     }
 

@@ -38,7 +38,7 @@ pub(super) fn run_again(
     let add = |Input { file, script, .. }: &Input| -> anyhow::Result<()> {
         match evaluator.observe.counters(script, interrupt)? {
             Some(counters) => coverage.lock().unwrap_or_else(PoisonError::into_inner).add(&counters),
-            None => say!("no counters of {}: the totals are without it", file.display()),
+            None => say!("no counters for {}: the totals exclude it", file.display()),
         }
         Ok(())
     };

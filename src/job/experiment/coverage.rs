@@ -49,7 +49,7 @@ impl Covering<'_> {
             return Ok(Status::Done);
         }
         let seeds = SeedFiles::list(Path::new(""), &config.seeds)?.all();
-        anyhow::ensure!(!seeds.is_empty(), "there are no scripts among the seeds that can be read");
+        anyhow::ensure!(!seeds.is_empty(), "no seed script can be read");
         let observe = self.observe(&config, interrupt)?;
         let instrumented = observe.instrumented.as_ref().context("there is an instrumented solver")?;
         let flow = instrumented.flow(&maps(&Cache::locate()?))?;
@@ -63,7 +63,7 @@ impl Covering<'_> {
             if earlier.seeds == progress.seeds && earlier.of == progress.of && coverage.add_covered(&covered).is_ok() {
                 progress = earlier;
             } else {
-                tracing::warn!("the seeds or the solver have changed since this run began: it begins again");
+                tracing::warn!("the seeds or the solver have changed since this run started, so it restarts");
             }
         }
         let fragment = readable_fragment(&[&instrumented.solver.profile])?;

@@ -33,11 +33,11 @@ impl<'a> Reducer<'a> {
             let program = PathBuf::from(name);
             ensure!(program.is_file(), "there is no file {name}, which `minimise-with` needs");
             let executable = program.metadata().is_ok_and(|data| data.permissions().mode() & 0o111 != 0);
-            ensure!(executable, "{name}, which `minimise-with` needs, is not executable: `chmod +x` makes it so");
+            ensure!(executable, "{name}, which `minimise-with` needs, is not executable: run `chmod +x` on it");
             return Ok(Reducer { program, arguments });
         }
         let Ok(program) = find_program(name) else {
-            let how = if name == "ddsmt" { ": `pip install ddsmt` brings it" } else { "" };
+            let how = if name == "ddsmt" { ": install it with `pip install ddsmt`" } else { "" };
             bail!("no program named {name} on the PATH, which `minimise-with` needs{how}");
         };
         Ok(Reducer { program, arguments })

@@ -64,7 +64,7 @@ fn recorded(
     let reduction = reduced(&script, asked.property(), &plan, &|_, _, _| {}, interrupt)?;
     let (cpu_seconds, said) = (seconds(), String::new());
     let Some(reduction) = reduction.filter(|_| !interrupt.is_set()) else {
-        let ended = "the solvers did not show it again".to_owned();
+        let ended = "the finding did not reproduce".to_owned();
         let record = External { succeeded: false, ended, cpu_seconds, candidates: None, said };
         return Ok(Some(record).filter(|_| !interrupt.is_set()));
     };

@@ -63,7 +63,7 @@ pub fn run(
         Engine::Local { jobs } => request.run_here(*jobs, folder, &console, interrupt),
         Engine::Slurm { options, wait } => {
             let submitted = Slurm { worker: request.worker()?, options: options.clone() }.submit(folder)?;
-            write!(output, "{submitted}").context("cannot write what was submitted")?;
+            write!(output, "{submitted}").context("cannot print the submitted jobs")?;
             if !wait && !Overview::read(folder)?.is_finished() {
                 console.close();
                 return Ok(Status::Done);
@@ -146,12 +146,12 @@ impl RunRequest {
             tracing::info!(tables = %place.display(), "tables written");
         }
         if interrupt.is_set() {
-            console.say("interrupted; the same command goes on");
+            console.say("interrupted; run the same command to resume");
             return Ok(Status::Interrupted);
         }
         if let Some(Failure { task, reason, code }) = failures.first() {
             let message = format!(
-                "{} of {} runs failed, {task} first: {reason}; run the same command again to go on with them",
+                "{} of {} runs failed, {task} first: {reason}; run the same command again to resume them",
                 failures.len(),
                 overview.tasks.len()
             );
@@ -159,8 +159,7 @@ impl RunRequest {
         }
         if !overview.is_finished() {
             let left = overview.tasks.len() - overview.count(Phase::Finished);
-            console
-                .say(&format!("{left} runs are left to other processes, which work on them; see `experiment status`"));
+            console.say(&format!("{left} runs are in progress in other processes; see `experiment status`"));
         }
         Ok(Status::Done)
     }
@@ -170,7 +169,7 @@ impl RunRequest {
 fn wait_for_jobs(folder: &ExperimentFolder, console: &Console, interrupt: &Interrupt) -> anyhow::Result<Vec<Failure>> {
     wait(folder, interrupt, &mut watch(console))?;
     if interrupt.is_set() {
-        console.say("the jobs stay in the queue: `experiment status` shows them, `experiment cancel` takes them out");
+        console.say("the jobs stay in the queue: `experiment status` shows them, `experiment cancel` removes them");
         return Ok(Vec::new());
     }
     let queue = Queue::read(folder)?.unwrap_or_default();

@@ -203,7 +203,7 @@ impl Asked<'_> {
             Shows::Wrong(opposed) => opposed.truth(&script, interrupt)?.err(),
             Shows::Crash(crash) => match crash.judge(&script, Rigour::Look, interrupt)? {
                 Judgement::Holds => None,
-                _ => Some("it does not crash so".to_owned()),
+                _ => Some("the crash does not reproduce".to_owned()),
             },
         })
     }
@@ -253,7 +253,7 @@ mod tests {
         let objection = |text: &str| asked.objection(text, &Interrupt::new()).unwrap();
         assert_eq!(objection("(assert (= 1 2))(check-sat)"), None);
         for other in ["(assert (distinct 1 2))(check-sat)", "(assert true)(check-sat)"] {
-            assert_eq!(objection(other).as_deref(), Some("it does not crash so"));
+            assert_eq!(objection(other).as_deref(), Some("the crash does not reproduce"));
         }
         assert!(objection("(assert").is_some());
     }

@@ -83,7 +83,7 @@ pub(crate) fn time_left(overview: &Overview<'_>) -> Option<String> {
 /// What Slurm says, if jobs were submitted and it can be asked.
 fn queue(folder: &ExperimentFolder) -> Option<Queue> {
     Queue::read(folder).unwrap_or_else(|error| {
-        say!("the state of the jobs is not known ({error}); what follows is what the run directories say");
+        say!("the state of the jobs is not known ({error}); showing the state of the run directories instead");
         None
     })
 }

@@ -27,8 +27,8 @@ pub(super) fn take_over(setup: Setup<'_>, log: &ObservationLog, out: &Path) -> a
         );
     }
     setup.monitor.note(&format!(
-        "{} is of a format that keeps only some of its scripts: its {} evaluations agree with its log, and its generations are \
-         taken over as recorded",
+        "{} has an older format that keeps only some scripts: its {} evaluations agree with its log, and its \
+         generations are copied as recorded",
         root.display(),
         rows.len()
     ));

@@ -86,7 +86,7 @@ impl Fuzzed {
         };
         let shares = [
             share("with the cause of a defect", &|reason| reason.starts_with(HAS_CAUSE)),
-            share("not examined to the end", &str::is_empty),
+            share("not fully examined", &str::is_empty),
         ];
         let shares = shares.into_iter().flatten().collect::<Vec<_>>().join(", ");
         let shares = if shares.is_empty() { shares } else { format!(" ({shares})") };
@@ -115,7 +115,7 @@ impl Fuzzed {
     fn learned(&self) -> Option<String> {
         let count = Some(self.summary.learned_patterns).filter(|count| *count > 0)?;
         let patterns = counted(count as usize, "pattern");
-        Some(format!("learned: {patterns} of what is slow, see {}", self.root.join(names::KNOWN).display()))
+        Some(format!("learned: {patterns}, see {}", self.root.join(names::KNOWN).display()))
     }
 
     fn list(&self) -> Option<String> {
@@ -157,7 +157,7 @@ impl Fuzzed {
                 .filter(|it| it.suspicion == Suspicion::UnseenModel)
                 .count();
             let mere = if mere > 0 { format!(" ({mere} only a sat with an unchecked model)") } else { String::new() };
-            format!(", {} not judged{mere}", counted(count, "suspect"))
+            format!(", {} not checked{mere}", counted(count, "potential soundness bug"))
         });
         let whose = super::aftermath::whose(&self.root).map(|whose| format!(" ({whose})"));
         let rest = [whose, others, alike, unjudged].into_iter().flatten().collect::<String>();
@@ -186,13 +186,14 @@ impl Fuzzed {
         }
         if *killed > 0 {
             lines.push(format!(
-                "warning: somebody killed the target on {killed} of {evaluations} scripts, which say nothing then"
+                "warning: the target was killed from outside on {killed} of {evaluations} scripts, so these have no \
+                 result"
             ));
         }
         if *internal_errors > 0 {
             let folder = self.root.join(names::INTERNAL_ERRORS);
             let errors = counted(*internal_errors as usize, "internal error");
-            lines.push(format!("{errors} of mulstringfuzz itself, please report: {}", folder.display()));
+            lines.push(format!("{errors} in mulstringfuzz, please report: {}", folder.display()));
         }
         if self.replayed.is_none() {
             lines.push(format!("solvers took {:.1} % of the CPU time", 100.0 * solver_share));
@@ -202,9 +203,9 @@ impl Fuzzed {
 
     fn next(&self) -> Vec<String> {
         let root = quote(&self.root.display().to_string());
-        let mut lines = vec![format!("results: {}; look: mulstringfuzz report {root}", self.root.display())];
+        let mut lines = vec![format!("results: {}; to view them: mulstringfuzz report {root}", self.root.display())];
         if self.is_interrupted {
-            lines.push(format!("interrupted; go on: mulstringfuzz fuzz --resume {root}"));
+            lines.push(format!("interrupted; resume with: mulstringfuzz fuzz --resume {root}"));
         }
         lines
     }
@@ -259,7 +260,7 @@ mod tests {
         warning: somebody killed the target on 3 of 63 scripts, which say nothing then
         1 internal error of mulstringfuzz itself, please report: runs/first/internal-errors
         solvers took 96.1 % of the CPU time
-        results: runs/first; look: mulstringfuzz report runs/first
+        results: runs/first; to view them: mulstringfuzz report runs/first
         ");
     }
 
@@ -282,8 +283,8 @@ mod tests {
         the target refuses 3 of 63 scripts
         warning: somebody killed the target on 3 of 63 scripts, which say nothing then
         solvers took 96.1 % of the CPU time
-        results: runs/first; look: mulstringfuzz report runs/first
-        interrupted; go on: mulstringfuzz fuzz --resume runs/first
+        results: runs/first; to view them: mulstringfuzz report runs/first
+        interrupted; resume with: mulstringfuzz fuzz --resume runs/first
         ");
     }
 

@@ -173,7 +173,7 @@ fn culprit(finding: Finding, revisions: &[Revision]) -> Result<Culprit, String> 
             first_bad: name(bad),
             subject: revisions[bad].subject.clone(),
         }),
-        Finding::BadFrom(bad) => Err(format!("{} fails already, so try an older --good", name(bad))),
+        Finding::BadFrom(bad) => Err(format!("{} already fails, so try an older --good", name(bad))),
         Finding::GoodUntil(good) => Err(format!("{} still passes", name(good))),
         Finding::Untested => Err("no revision could be tested; `regress` says why".to_owned()),
     }

@@ -49,7 +49,8 @@ impl Export {
             let Some(answers) = test.verified_answers(Judge { provers: &provers, limit: test.limit, interrupt })?
             else {
                 say!(
-                    "warning: {} is left out, because nobody verifies its answer; `mulstringfuzz setup z3 cvc5` gets further solvers, and (set-info :status …) in a copy states it",
+                    "warning: {} is left out, because its answer cannot be verified; `mulstringfuzz setup z3 cvc5` \
+                     installs more solvers, or add (set-info :status …) to a copy",
                     test.name
                 );
                 continue;

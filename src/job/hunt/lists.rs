@@ -12,13 +12,13 @@ use crate::solver::provision::{Cache, known_profiles};
 
 /// What stands above the lists that are printed.
 const HEAD: &str = "\
-# What a hunt goes by, as a file for `hunt --lists FILE`. What is a crash without it, is one with it too.
+# Text lists for `hunt --lists FILE`. They add to the built-in crash detection and cannot turn it off.
 #
-# crash       a line of output that contains one of these is the message of a crash; a signal is a crash without one
-# ignore      an output that contains one of these says nothing: the solver is left out of what is said of the instance
-# duplicates  a finding whose reason or evidence contains one of these is known: it is counted, and not reported
+# crash       an output line that contains one of these is a crash message; a signal always counts as a crash
+# ignore      an output that contains one of these is ignored: that solver's result for the instance is discarded
+# duplicates  a finding whose reason or evidence contains one of these is known: it is counted, but not reported
 #
-# Above the first [solver.NAME] they hold for all solvers.
+# Lists above the first [solver.NAME] apply to all solvers.
 ";
 
 /// The lists in a file; empty ones without.

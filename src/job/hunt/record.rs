@@ -82,8 +82,8 @@ impl Asked {
 
     fn new(args: &HuntRequest, out: &Path) -> anyhow::Result<Self> {
         let is_hunt = out.join(names::CONFIG).is_file();
-        let go_on = if is_hunt { format!("go on with --resume {}, or ", out.display()) } else { String::new() };
-        ensure!(is_free(out), "{} exists already: {go_on}name a folder that does not", out.display());
+        let go_on = if is_hunt { format!("continue with --resume {}, or ", out.display()) } else { String::new() };
+        ensure!(is_free(out), "{} exists already: {go_on}name a new folder", out.display());
         let seeds = seeds_of(Path::new(""), args)?;
         let folder = std::env::current_dir().context("there is no working folder")?;
         let args = args.clone();
@@ -96,8 +96,8 @@ impl Asked {
         if !file.is_file() {
             ensure!(
                 !out.join(names::HUNT).is_file(),
-                "{} does not record what its hunt was asked for (it is of format 1, or a run's own hunt), so it cannot go on; \
-                 its findings stay readable: begin a new hunt with another --out",
+                "{} does not record the hunt's options (it has format 1, or belongs to a run), so it cannot be \
+                 resumed; its findings stay readable: start a new hunt with another --out",
                 out.display()
             );
             return Err(RecordError::NotARun { path: out.to_owned(), missing: names::CONFIG }.into());
@@ -113,7 +113,7 @@ impl Asked {
         }
         ensure!(
             (seeds.count(), seeds.fingerprint()) == (recorded.files, recorded.fingerprint.clone()),
-            "the seeds are not those that the hunt began with: {} files then, {} now, or others of other names",
+            "the seed files have changed in number or name since the hunt started: it had {} and now has {}",
             recorded.files,
             seeds.count()
         );
@@ -143,7 +143,7 @@ impl Asked {
         let (before, alone) = if let Some((recorded, before, alone)) = before {
             ensure!(
                 recorded.versions == versions,
-                "the hunt asked {}; the solvers now are {}",
+                "the hunt used {}; the solvers now are {}",
                 listed(&recorded.versions),
                 listed(&versions)
             );
@@ -153,7 +153,7 @@ impl Asked {
                 fs::create_dir_all(parent).map_err(|source| NotWritten { path: parent.to_owned(), source })?;
             }
             let alone = RunDirectory::claim(&out)?;
-            ensure!(is_free(&out), "{} exists already: another hunt began in it meanwhile", out.display());
+            ensure!(is_free(&out), "{} exists already: another hunt has just started in it", out.display());
             (Outcome::default(), alone)
         };
         let piped = args.seeds.iter().find(|path| input::is_standard_input(path));
@@ -176,7 +176,7 @@ impl Asked {
             versions,
             arguments,
         };
-        let text = toml::to_string(&recorded).context("what is asked for cannot be recorded")?;
+        let text = toml::to_string(&recorded).context("the hunt's options cannot be recorded")?;
         write_atomically(&out.join(names::CONFIG), text.as_bytes())?;
         Ok(Begun { args, out, seeds, before, is_resumed, _alone: alone })
     }
@@ -196,9 +196,9 @@ fn seeds_of(folder: &Path, args: &HuntRequest) -> anyhow::Result<SeedFiles> {
     ensure!(
         needs_none == args.seeds.is_empty(),
         if needs_none {
-            "--strategy fuzzsmt makes formulas of its own: leave out --seeds, or choose another strategy"
+            "--strategy fuzzsmt generates its own formulas: leave out --seeds, or choose another strategy"
         } else {
-            "--seeds PATH is missing: the strategy makes its instances of scripts; --strategy fuzzsmt needs none"
+            "--seeds PATH is missing: this strategy needs seed scripts; --strategy fuzzsmt needs none"
         }
     );
     if needs_none { Ok(SeedFiles::none()) } else { SeedFiles::list(folder, &args.seeds) }

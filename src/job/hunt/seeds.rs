@@ -122,8 +122,9 @@ impl SeedFiles {
         met.clear();
         let line = |(seed, dialect): (usize, Dialect)| {
             format!(
-                "note: {}: solvers of SMT-LIB 2.5 (Z3 4.8.10, CVC4 1.6) and 2.6 read its string literals differently: a \
-                 difference of dialects, no defect. It is read as {dialect}, and each solver gets its own spelling",
+                "note: {}: solvers of SMT-LIB 2.5 (Z3 4.8.10, CVC4 1.6) and 2.6 read its string literals \
+                 differently. This is a dialect difference, not a defect. It is read as {dialect}, and each solver \
+                 gets its own spelling",
                 self.name(seed)
             )
         };

@@ -25,7 +25,7 @@ pub(super) struct Small {
 impl Small {
     /// The instance as it was found.
     pub(super) fn not_at_all(script: &Script, seconds: f64, why: Option<&str>) -> Small {
-        let note = why.map(|why| format!("not made small: {why}"));
+        let note = why.map(|why| format!("not reduced: {why}"));
         Small { script: script.clone(), seconds, note }
     }
 
@@ -37,7 +37,7 @@ impl Small {
         match (is_smaller, kept.is_spent()) {
             (true, false) => Small { script: smaller, seconds: kept.spent(), note: None },
             (true, true) => {
-                let note = Some("perhaps not as small as it can be: the budget was used up".to_owned());
+                let note = Some("only partly reduced: the budget was used up".to_owned());
                 Small { script: smaller, seconds: kept.spent(), note }
             }
             (false, true) => Small::not_at_all(script, kept.spent(), Some("the budget was used up")),
@@ -57,7 +57,7 @@ impl Store<'_> {
         // What comes after is to get its share, too.
         let left = left.map(|left| left / 4);
         let Some(kept) = KeptFinding::of(found, self.provers, limit, left) else {
-            return Ok(Small::not_at_all(script, 0.0, Some("what proves it is gone")));
+            return Ok(Small::not_at_all(script, 0.0, Some("its evidence is missing")));
         };
         let dialect = self.dialect(found);
         let bounded = if minimise == Minimise::Reduction {
@@ -72,7 +72,7 @@ impl Store<'_> {
         match shrunk(&bounded, &kept, dialect, self.interrupt) {
             Ok(Some(reduction)) => Ok(Small::of(script, reduction.script, &kept, dialect)),
             Ok(None) if bounded == *script && !kept.is_spent() && !self.interrupt.is_set() => {
-                Ok(Small::not_at_all(script, kept.spent(), Some("the solver did not show it a second time")))
+                Ok(Small::not_at_all(script, kept.spent(), Some("the finding did not reproduce")))
             }
             Ok(None) | Err(OracleError::Interrupted) => Ok(Small::of(script, bounded, &kept, dialect)),
             Err(error) => Err(error.into()),
@@ -119,9 +119,9 @@ mod tests {
         };
         let spent = Some(Duration::ZERO);
         let note = |text: &str| Some(text.to_owned());
-        assert_eq!(small(&original, &larger, spent), (false, note("not made small: the budget was used up")));
+        assert_eq!(small(&original, &larger, spent), (false, note("not reduced: the budget was used up")));
         assert_eq!(small(&original, &larger, None), (false, None));
         assert_eq!(small(&larger, &original, None), (true, None));
-        assert!(small(&larger, &original, spent).1.is_some_and(|note| note.starts_with("perhaps not as small")));
+        assert!(small(&larger, &original, spent).1.is_some_and(|note| note.starts_with("only partly reduced")));
     }
 }

@@ -83,7 +83,7 @@ fn distinct(provers: Vec<(usize, InstalledProver)>) -> Vec<(usize, InstalledProv
     for (number, prover) in provers {
         match kept.iter().find(|(_, other)| other.solver().is_same_as(prover.solver())) {
             Some((_, other)) => say!(
-                "warning: {} is the same program with the same options as {}: it is asked once, as {}",
+                "warning: {} is the same program with the same options as {}: it runs once, as {}",
                 prover.name(),
                 other.name(),
                 other.name()

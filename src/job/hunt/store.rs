@@ -132,7 +132,7 @@ impl<'a> Store<'a> {
             return Ok(kept(seconds));
         }
         if self.interrupt.is_set() {
-            small.note.get_or_insert_with(|| "perhaps not as small as it can be: the hunt was stopped".to_owned());
+            small.note.get_or_insert_with(|| "only partly reduced: the hunt was stopped".to_owned());
         }
         let likeness = Likeness::of(found, shown.script());
         let like = self.defects.like(likeness.as_ref());
@@ -159,12 +159,14 @@ impl<'a> Store<'a> {
         for script in [&small.script, &found.case.script] {
             match Shown::asked(found, script, self.judge(), &mut small.seconds) {
                 Ok(Some(shown)) => return Ok(shown),
-                Ok(None) => small.note = Some("not made small: the smaller one did not show it once more".to_owned()),
+                Ok(None) => {
+                    small.note = Some("not reduced: the reduced script did not reproduce the finding".to_owned())
+                }
                 Err(OracleError::Interrupted) => break,
                 Err(error) => return Err(error.into()),
             }
         }
-        small.note = Some("not made small: the hunt was stopped".to_owned());
+        small.note = Some("not reduced: the hunt was stopped".to_owned());
         Ok(Shown::as_found(found, self.provers))
     }
 

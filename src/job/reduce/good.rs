@@ -15,7 +15,7 @@ const LIMITS: u32 = 10;
 
 // No doc comment: it would replace the description of the subcommand.
 #[derive(Clone, Debug, Default, clap::Args)]
-#[command(next_help_heading = "What to keep besides")]
+#[command(next_help_heading = "What else to keep")]
 pub(crate) struct GoodVersion {
     /// Another solver that must still answer, such as the last good version, so that the reduced script still shows the
     /// regression
@@ -35,7 +35,7 @@ impl Workshop<'_> {
         let limit = self.good.good_limit.unwrap_or(self.args.limit() * LIMITS);
         StillGood::of(self.script, property, (good, limit), self.meter, self.interrupt)?.map_err(|timed| {
             anyhow!(
-                "{} is no good version: {} within {}; choose another --good, or a longer --good-limit",
+                "{} is not a good version: {} within {}; choose another --good, or a longer --good-limit",
                 good.name(),
                 timed.answer,
                 format_duration(limit)

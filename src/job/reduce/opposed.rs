@@ -23,7 +23,9 @@ impl Workshop<'_> {
         self.name_query(query);
         let property = property.with_status(args.keep_status.then(|| truth.clone()));
         let dialect = args.dialect.unwrap_or(target.dialect());
-        let Some(reduction) = self.reduce(&property, dialect)? else { bail!("the solvers do not answer alike twice") };
+        let Some(reduction) = self.reduce(&property, dialect)? else {
+            bail!("the solvers do not give the same answer twice")
+        };
         // What the trusted solvers say may have changed. The reduction is done: an interrupt does not lose it.
         let truth = match property.truth(&reduction.script, self.interrupt) {
             Ok(now) => now.unwrap_or(truth),
@@ -32,7 +34,7 @@ impl Workshop<'_> {
         };
         let names: Vec<&str> = trusted.iter().map(Prover::name).collect();
         let says = if names.len() == 1 { "says" } else { "say" };
-        let kept = format!("{} is wrong, for {} {says} {}", target.name(), names.join(", "), truth.name());
+        let kept = format!("{} is wrong, because {} {says} {}", target.name(), names.join(", "), truth.name());
         let summary = self.summary(kept, &reduction);
         self.finish(&reduction, dialect, summary)
     }

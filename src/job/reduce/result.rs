@@ -114,16 +114,13 @@ pub(super) fn write_best(out: &Path, script: &Script, dialect: Dialect) -> anyho
 /// A script as a remark, so that it may stand below another one.
 fn remark(text: &str) -> String {
     let lines = text.lines().map(|line| format!("; {line}\n"));
-    std::iter::once("; Smaller, but not made sure of:\n".to_owned()).chain(lines).collect()
+    std::iter::once("; Smaller, but not verified:\n".to_owned()).chain(lines).collect()
 }
 
 #[cfg(test)]
 mod tests {
     #[test]
     fn a_remark_is_no_command() {
-        assert_eq!(
-            super::remark("(check-sat)\n(exit)\n"),
-            "; Smaller, but not made sure of:\n; (check-sat)\n; (exit)\n"
-        );
+        assert_eq!(super::remark("(check-sat)\n(exit)\n"), "; Smaller, but not verified:\n; (check-sat)\n; (exit)\n");
     }
 }

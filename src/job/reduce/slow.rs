@@ -62,7 +62,10 @@ impl Workshop<'_> {
         settings.robustness = args.seeds.zip(seeds_of_input).map(|(seeds, of_input)| {
             let wanted = args.robust.unwrap_or(seeds.saturating_mul(3).div_ceil(4));
             if of_input < wanted {
-                tracing::warn!("the input is slow on {of_input} of {seeds} seeds: that is what is kept, not {wanted}");
+                tracing::warn!(
+                    "the input is slow on {of_input} of {seeds} seeds, so the reduction keeps that many \
+                     instead of {wanted}"
+                );
             }
             Robustness { seeds, at_least: wanted.min(of_input) }
         });
@@ -124,8 +127,8 @@ impl Workshop<'_> {
         match slow.ask_reference(self.script, true, self.interrupt)?.answer {
             Answer::Sat => {}
             Answer::InvalidModel(_) => tracing::warn!(
-                "{} answers sat with a model that its own check refutes: the input may be unsat. If nothing is found \
-                 whose model holds, the result is the input; --no-model-check lets every sat count",
+                "{} answers sat with a model that its own check refutes: the input may be unsat. The input stays \
+                 unreduced unless a smaller script has a valid model; --no-model-check accepts sat without this check",
                 reference.name()
             ),
             other => tracing::info!("{} cannot check its model of the input: {other}", reference.name()),

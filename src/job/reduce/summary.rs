@@ -134,17 +134,17 @@ pub(super) fn described(summary: &Summary) -> String {
         Ended::Fixpoint => {}
         Ended::Limits => say("stopped at --max-tests\n".to_owned()),
         Ended::Interrupted => {
-            say("interrupted: this is the smallest script that surely has the property\n".to_owned());
+            say("interrupted: this is the smallest script that is verified to have the property\n".to_owned());
         }
     }
     if let Some(Unsure { file, size }) = &summary.unsure {
         let bytes = counted(size.bytes, "byte");
         say(match file {
             Some(file) => format!(
-                "{} ({bytes}) is smaller and looks as if it had the property, but nobody made sure: reduce it to go on\n",
+                "{} ({bytes}) is smaller and may have the property, but is not verified: reduce it to continue\n",
                 file.display()
             ),
-            None => format!("a smaller one ({bytes}), of which nobody made sure, stands below it as a remark\n"),
+            None => format!("a smaller, unverified script ({bytes}) follows it as a comment\n"),
         });
     }
     text

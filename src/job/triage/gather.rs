@@ -49,7 +49,7 @@ pub(super) fn check(args: &TriageRequest) -> anyhow::Result<()> {
         own_run(args).is_some() || fs::read_dir(out).into_iter().flatten().flatten().all(|it| is_ours(&it.file_name()));
     ensure!(
         is_empty || [JSON, names::STORE, "reduced"].iter().any(|name| out.join(name).exists()),
-        "{} is not empty, and what it holds is no triage: choose a new folder for --out",
+        "{} is not empty and does not hold a triage: choose a new folder for --out",
         out.display()
     );
     Ok(())

@@ -122,7 +122,7 @@ fn name(text: &str, start: usize) -> Result<Symbol, (usize, String)> {
     match table().canonical(word) {
         Some(op) => Ok(op.signature().name),
         None if word.is_empty() => Err((place, "expected an operator".to_owned())),
-        None => Err((place, format!("{word:?} is no operator of a theory that is loaded"))),
+        None => Err((place, format!("{word:?} is not an operator of a loaded theory"))),
     }
 }
 
@@ -174,7 +174,7 @@ mod tests {
     #[test]
     fn errors_say_where_they_are() {
         let wrong = |text: &str| Classes::read(text, "rules").expect_err("no rules").to_string();
-        assert_eq!(wrong("\nand,nand"), "rules:2:5: \"nand\" is no operator of a theory that is loaded");
+        assert_eq!(wrong("\nand,nand"), "rules:2:5: \"nand\" is not an operator of a loaded theory");
         assert_eq!(wrong("and"), "rules:1:1: a class has two operators or more: a,b");
         assert_eq!(wrong("and ->"), "rules:1:7: expected an operator");
         assert_eq!(wrong("and,or :arty 2"), "rules:1:8: expected :arity N or :arity N+, found \":arty 2\"");

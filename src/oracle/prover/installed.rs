@@ -139,7 +139,7 @@ impl Prover for InstalledProver {
                     if let Some(ModelReply { reply: Reply { timed, .. }, .. }) = &refusal {
                         let why = timed.answer.detail().splitn(2, ": ").last().unwrap_or_default();
                         crate::note::once(&format!(
-                            "{} is asked without the script's options and tactics, which it refuses: {why}",
+                            "{} runs without the script's options and tactics, which it refuses: {why}",
                             self.name
                         ));
                     }

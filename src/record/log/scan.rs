@@ -27,14 +27,14 @@ impl Damage {
         let path = path.display();
         let gap = |gap: &Range<u64>| {
             format!(
-                "{path} is damaged from byte {} to byte {}: what stood there is lost, everything before and behind it is \
-                 used, and nothing was changed",
+                "{path} is damaged from byte {} to byte {}: that part is lost, the rest is used, and the file was \
+                 not changed",
                 gap.start, gap.end
             )
         };
         let cut = self.cut.iter().map(|(length, kept)| {
             format!(
-                "the last {length} bytes of {path} were no whole record; they are kept at the end of {}",
+                "the last {length} bytes of {path} were an incomplete record; they are kept at the end of {}",
                 kept.display()
             )
         });

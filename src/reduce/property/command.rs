@@ -79,7 +79,7 @@ impl<'a> ExitCode<'a> {
             Some(Ending::Exit(Exit::Code(code))) => format!("exit code {code}"),
             Some(Ending::Exit(Exit::Signal(signal))) => format!("signal {signal}"),
             Some(Ending::OutOfTime) => format!("no end within {} s of CPU time", self.limit.as_secs_f64()),
-            None => "the dialect cannot write the input".to_owned(),
+            None => "the input cannot be written in this dialect".to_owned(),
         }
     }
 

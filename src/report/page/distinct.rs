@@ -30,7 +30,7 @@ pub(super) fn write(out: &mut String, study: &Study) -> bool {
     let stopped = study.runs().filter(|run| run.triaged.as_ref().is_some_and(|triaged| triaged.stopped.is_some()));
     let stopped: Vec<&str> = stopped.map(|run| run.label.as_str()).collect();
     if !stopped.is_empty() {
-        let _ = writeln!(out, "<p>The triage was stopped before its end: {}.</p>", escape(&stopped.join(", ")));
+        let _ = writeln!(out, "<p>The triage was stopped early: {}.</p>", escape(&stopped.join(", ")));
     }
     if found.len() > SHOWN {
         let _ = writeln!(out, "<p>The first {SHOWN} are shown.</p>");
@@ -81,7 +81,7 @@ fn below(cause: &[Reported<'_>]) -> String {
     let _ = write!(out, "<details><summary>as it was found</summary><p>Found as {}.</p>", escape(&names.join(", ")));
     match &defect.found {
         Some(found) => copyable(&mut out, "smt", &smt::highlight(found)),
-        None => out.push_str("<p class=\"missing\">Its file is not there any more.</p>"),
+        None => out.push_str("<p class=\"missing\">Its file no longer exists.</p>"),
     }
     out.push_str("</details>");
     out

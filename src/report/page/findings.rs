@@ -12,7 +12,7 @@ use crate::report::study::{Finding, Run, Study};
 /// Findings that a page shows.
 const SHOWN: usize = 100;
 
-const HEADINGS: [&str; 7] = ["kind", "run", "like", "who is wrong", "why", "times", "size [B]"];
+const HEADINGS: [&str; 7] = ["kind", "run", "like", "solver at fault", "why", "times", "size [B]"];
 
 /// The wrong answers, wrong models and crashes, each once: several runs may have reduced one to the same script.
 pub(super) fn distinct_wrong(study: &Study) -> Vec<&crate::hunt::outcome::Defect> {
@@ -28,22 +28,23 @@ pub(super) fn write(out: &mut String, study: &Study) {
     if study.runs().all(|run| run.findings.is_none()) {
         return;
     }
-    out.push_str("<h3>Wrong answers, wrong models and crashes</h3>\n");
+    out.push_str("<h3>Wrong answers, invalid models and crashes</h3>\n");
     let found: Vec<(&Run, &Finding)> =
         study.runs().flat_map(|run| run.findings.iter().flatten().map(move |finding| (run, finding))).collect();
     if found.is_empty() {
-        out.push_str("<p>None was found among the suspicious scripts that were judged after the runs.</p>\n");
+        out.push_str("<p>None of the potential soundness bugs that were checked after the runs was confirmed.</p>\n");
         return;
     }
     let _ = writeln!(
         out,
-        "<p>The suspicious scripts were judged and reduced after the search: {}. <code>hunt/findings</code> in a run's directory has the \
-         evidence.</p>",
+        "<p>Potential soundness bugs were checked and reduced after the search: {}. <code>hunt/findings</code> in a \
+         run's directory has the evidence.</p>",
         count(found.len(), "finding")
     );
     let distinct = distinct_wrong(study).len();
     if distinct < found.len() {
-        let _ = writeln!(out, "<p>The verdict counts {distinct}: the others repeat one, or show no wrong result.</p>");
+        let _ =
+            writeln!(out, "<p>The verdict counts {distinct}: the others are duplicates, or show no wrong result.</p>");
     }
     if found.len() > SHOWN {
         let _ = writeln!(out, "<p>The first {SHOWN} are shown.</p>");
@@ -71,7 +72,7 @@ fn below(finding: &Finding) -> String {
     let mut out = String::from("<details><summary>instance and evidence</summary>");
     match &finding.instance {
         Some(instance) => copyable(&mut out, "smt", &smt::highlight(instance)),
-        None => out.push_str("<p class=\"missing\">Its file is not there any more.</p>"),
+        None => out.push_str("<p class=\"missing\">Its file no longer exists.</p>"),
     }
     if !finding.defect.evidence.is_empty() {
         copyable(&mut out, "shell", &escape(&finding.defect.evidence.join("\n")));

@@ -217,7 +217,8 @@ fn write_operators(out: &mut String, study: &Study) {
         })
     });
     out.push_str(
-        "<p>Each cell: how many, and in parentheses the share of the offspring and its 95 % interval (Wilson) in percent.</p>",
+        "<p>Each cell gives the count, and in parentheses the share of the offspring and its 95 % interval (Wilson) \
+         in percent.</p>",
     );
     let folded = study.compares();
     out.push_str(if folded { "<details class=\"fold\"><summary>All operators of all arms</summary>" } else { "" });

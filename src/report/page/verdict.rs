@@ -80,7 +80,7 @@ fn numbers(study: &Study) -> Vec<(String, String, String)> {
     ];
     cards.extend([
         (whole(confirmed), plural(confirmed, "confirmed defect"), format!("{} refuted", whole(refuted))),
-        (whole(candidates), plural(candidates, "candidate"), "of those causes, or not confirmed".into()),
+        (whole(candidates), plural(candidates, "candidate"), "duplicates, or not confirmed".into()),
         (
             format!("{timeouts}/{}", results.len()),
             "timeouts in result sets".into(),
@@ -188,7 +188,7 @@ fn warnings(study: &Study) -> Vec<String> {
     let measuring: Vec<&Run> = study.runs().filter(|run| !run.result_set.is_empty() && !run.is_measured()).collect();
     if !measuring.is_empty() {
         warnings.push(format!(
-            "The result set was not run again to the end, so that its times are those of the search: {}.",
+            "The final measurement of the result set did not finish, so the times come from the search: {}.",
             labels(measuring)
         ));
     }
@@ -207,7 +207,7 @@ fn warnings(study: &Study) -> Vec<String> {
         };
         for (share, what) in [
             (share(&|valid, result| !valid && result != killed), "the target rejected"),
-            (share(&|_, result| result == killed), "somebody killed the target in"),
+            (share(&|_, result| result == killed), "the target was killed from outside in"),
             (share(&|_, result| result == crashed), "the target crashed in"),
         ] {
             if share > MANY_INVALID {
@@ -221,7 +221,7 @@ fn warnings(study: &Study) -> Vec<String> {
     }
     let mut differ = |what: &str, values: Vec<String>| {
         if values.len() > 1 {
-            warnings.push(format!("Runs differ in {what}, so that they do not compare: {}.", values.join("; ")));
+            warnings.push(format!("Runs differ in {what}, so they are not comparable: {}.", values.join("; ")));
         }
     };
     differ("the target", study.distinct(|run| run.config.target.clone()));
@@ -241,8 +241,7 @@ fn warnings(study: &Study) -> Vec<String> {
         .iter()
         .filter(|arm| arm.runs.iter().map(|run| run.config.seed).collect::<BTreeSet<_>>().len() < arm.runs.len());
     for arm in twice {
-        warnings
-            .push(format!("{}: several runs have the same seed, so that they are no independent repeats.", arm.name));
+        warnings.push(format!("{}: several runs have the same seed, so they are not independent repeats.", arm.name));
     }
     warnings
 }
@@ -260,8 +259,8 @@ fn budget(run: &Run) -> String {
 /// What the paper's Table I compares, arm by arm.
 fn write_arms(out: &mut String, study: &Study) {
     out.push_str(
-        "<h3>Arms compared</h3><p>As in the paper's Table I, over each arm's runs: median, and below it the least and \
-         the greatest. Means are over a run's population; timeouts are the target's in the result set.</p>",
+        "<h3>Arms compared</h3><p>As in the paper's Table I, over each arm's runs: the median, with the minimum and \
+         maximum below it. Means are over a run's population; timeouts are the target's in the result set.</p>",
     );
     let counts_lines = study.runs().any(|run| run.total_lines().is_some());
     let headings = ["arm", "runs", "evaluations"].into_iter();

@@ -31,7 +31,7 @@ impl Of {
                 "A run has a value from the end of each generation to the end of the next; lines are drawn where more than \
                  half of an arm's runs have one, and never beyond a run's last generation."
             }
-            Of::Run(_) => "Lines are drawn where more than half of an arm's runs were still going on.",
+            Of::Run(_) => "Lines are drawn where more than half of an arm's runs were still running.",
         }
     }
 }
@@ -123,8 +123,8 @@ const DISCOVERY: Quantity = Quantity {
     name: "discovery",
     title: "Distinct confirmed defects",
     axis: "distinct confirmed defects [count]",
-    meaning: "Defects that the triage after the search tells apart and confirms. Each counts from the moment on in which the \
-              first of its instances was evaluated.",
+    meaning: "Defects that the triage after the search deduplicated and confirmed. Each counts from the evaluation \
+         of its first instance.",
     of: Of::Run(|run| run.discovery.as_ref().map_or_else(Steps::new, steps_of)),
     by_generation: false,
     from_zero: true,
@@ -156,7 +156,7 @@ fn figure(study: &Study, quantity: &Quantity) -> Figure {
     let several = study.arms.iter().any(|arm| (2..4).contains(&arm.runs.len()));
     let what = match (repeats, several) {
         (..2, _) => "One run per line",
-        (2..4, _) => "Lines are medians over repeats, bands run from the least to the greatest",
+        (2..4, _) => "Lines are medians over repeats, bands run from the minimum to the maximum",
         (_, false) => "Lines are medians over repeats, bands are interquartile ranges",
         (_, true) => {
             "Lines are medians over repeats, bands are interquartile ranges (of four and more runs) or whole ranges"

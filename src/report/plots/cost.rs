@@ -34,9 +34,9 @@ pub(super) fn time_figure(study: &Study) -> Figure {
         title: "Where solver time went",
         caption: format!(
             "CPU time of the evaluations' solver runs: the timed runs of both solvers, which Eq. 1 compares, and the \
-             observed run of the instrumented target, which counts lines and writes the trace. The observed part is what remains of an \
-             evaluation's solver time, so that it includes what timed runs took beyond the limit. A large reference part \
-             means that many instances are hard for both. {}.",
+             observed run of the instrumented target, which counts lines and writes the trace. The observed part is \
+             what remains of an evaluation's solver time, so it includes any time that timed runs took beyond the \
+             limit. A large reference part means that many instances are hard for both. {}.",
             pooled(study)
         ),
         drawing: if empty { Err("No solver time is recorded yet.".into()) } else { Ok(draw(study, &arms)) },

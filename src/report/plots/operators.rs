@@ -44,12 +44,12 @@ pub(super) fn figure(study: &Study) -> Figure {
     let evaluations: usize = rows.iter().map(|row| row.offspring).sum();
     Figure {
         name: "operators",
-        title: "What each operator's offspring came to",
+        title: "Outcomes of each operator's offspring",
         caption: format!(
-            "Shares of each operator's offspring, with Wilson's 95 % intervals: valid (the target takes it), survived (it came into the next \
-             population), beat its parents (a higher t-score than each of them), became candidate (suspicion of a \
-             performance defect). Fresh scripts have no parents. Intervals that do not overlap show a difference between operators; \
-             long ones, that there were few offspring. {} of {}.",
+            "Shares of each operator's offspring, with Wilson's 95 % intervals: valid (the target accepts it), \
+             survived (it entered the next population), beat its parents (a higher t-score than each of them), \
+             became candidate (a potential performance defect). Fresh scripts have no parents. Intervals that do not \
+             overlap show a difference between operators; wide intervals mean few offspring. {} of {}.",
             count(evaluations, "evaluation"),
             pooled(study)
         ),

@@ -112,7 +112,8 @@ pub(super) fn figures(study: &Study) -> Vec<Figure> {
             "pareto-lines-complexity",
             "Front: coverage against complexity",
             flat(
-                "Lower right is best. That the points rise to the right shows the conflict between the two: small instances run less code.",
+                "Lower right is best. Points that rise to the right show that the two objectives conflict: small \
+                 instances run less code.",
             ),
             Some((1, 2)),
         ),

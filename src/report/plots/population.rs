@@ -74,7 +74,7 @@ fn figure(study: &Study, quantity: &Quantity) -> Figure {
             pooled(study)
         ),
         drawing: if columns.is_empty() {
-            Err(format!("There is nothing to relate to: {name} has no value above 0 yet."))
+            Err(format!("There is no baseline value: {name} has no value above 0 yet."))
         } else {
             Ok(draw(quantity, &columns))
         },

@@ -22,16 +22,16 @@ const OPACITY: f64 = 0.85;
 pub(in crate::report) fn figure(matrix: &Matrix) -> Figure {
     let releases = matrix.releases();
     let bad = match matrix.measure {
-        Measure::Time => "it comes to no answer",
-        Measure::Answers => "it answers wrongly, gives a wrong model, or crashes",
+        Measure::Time => "it gives no answer",
+        Measure::Answers => "it answers wrongly, gives an invalid model, or crashes",
     };
     Figure {
         name: "releases",
         title: "Defects by release",
         caption: format!(
-            "Bars: the number of instances, of {}, on which the solver is bad: {bad} within {} s of CPU time, as in Fig. 6 of \
-             the TypeFuzz paper. Line: the number on which it or an earlier solver of its name is bad; the distance between \
-             line and bar is what was mended, or what it does not decide.",
+            "Bars: the number of instances, of {}, on which the solver is bad: {bad} within {} s of CPU time, as in \
+             Fig. 6 of the TypeFuzz paper. Line: the number on which it or an earlier version is bad. The gap \
+             between line and bar is the instances that were fixed, or that this version does not decide.",
             matrix.rows.len(),
             matrix.limit_seconds
         ),

@@ -26,7 +26,7 @@ fn evaluations(study: &Study) -> Vec<(f64, f64)> {
 pub(super) fn figure(study: &Study) -> Figure {
     let points = evaluations(study);
     let (target, reference) = study.solvers();
-    let mut drawing = Err("Nothing was evaluated yet that the target takes.".to_owned());
+    let mut drawing = Err("The target has not accepted any evaluated script yet.".to_owned());
     let mut thinned = String::new();
     if !points.is_empty() {
         let (canvas, kept) = draw(study, &points);
@@ -47,11 +47,13 @@ pub(super) fn figure(study: &Study) -> Figure {
         name: "scatter",
         title: "Target against reference",
         caption: format!(
-            "CPU time of {target} and {reference} on the same instance, both axes logarithmic. Light dots are all evaluations \
-             at the search limit, markers the members of the result sets (at the limit of their measurement). On the solid line both take equally \
-             long; below and to the right of it {target} is slower, by 10 and by 100 times on the dashed ones. Dotted rails are the limits \
-             ({limits}): on them a solver ran out of time. A cross means that the two answers contradict each other (sat against unsat; of crosses that lie on each other, one is drawn). Rejected \
-             instances are left out; times below {LEAST} s are drawn there.{cut}{thinned} {}.",
+            "CPU time of {target} and {reference} on the same instance, both axes logarithmic. Light dots are all \
+             evaluations at the search limit, markers the members of the result sets (at the limit of their \
+             measurement). On the solid line both take equally long; below and to the right of it {target} is \
+             slower, by 10 and by 100 times on the dashed ones. Dotted lines are the limits ({limits}): on them a \
+             solver ran out of time. A cross means that the two answers contradict each other (sat against unsat; \
+             overlapping crosses are drawn once). Rejected instances are left out; times below {LEAST} s are drawn \
+             there.{cut}{thinned} {}.",
             pooled(study)
         ),
         drawing,

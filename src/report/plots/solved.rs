@@ -49,9 +49,9 @@ fn lack(pools: &[Pool]) -> Option<String> {
 /// What a reader must know of the times of a search that gives scripts up early.
 pub(super) fn given_up(study: &Study) -> &'static str {
     if study.runs().any(|run| run.screening.ladder.is_some()) {
-        " The search only screened: its times may lack a solver's start, most scripts were not given to the reference, and the \
-         target went on to the last limit only where a reference answered. Runs that were stopped count as unsolved, and \
-         plots of both solvers have only the scripts that both ran."
+        " The search only screened: its times may lack a solver's start, most scripts were not given to the \
+         reference, and the target ran to the full limit only where a reference answered. Runs that were stopped \
+         count as unsolved, and plots of both solvers have only the scripts that both ran."
     } else if study.runs().any(|run| run.config.variant.is_frugal()) {
         " The search stopped the reference after an eighth of the limit, and then the target too: such runs count as unsolved, \
          although more time might have been enough."
@@ -70,8 +70,8 @@ fn source(study: &Study, pools: &[Pool]) -> String {
         "both solvers ran again on every member of the result sets".to_owned()
     } else {
         format!(
-            "both solvers ran again on the result sets of {}; of arms without such a run, times are those of the search, and \
-             of arms with one, the other runs are left out",
+            "both solvers ran again on the result sets of {}; arms without such a run use the times of the search, \
+             and the other arms use only such runs",
             count(measured, "run")
         )
     };

@@ -15,5 +15,5 @@ pub use triaged::{Distinct, Triaged};
 /// people clear folders away.
 fn instance_in(folder: &Path, name: &str) -> Option<String> {
     let read = std::fs::read_to_string(folder.join(name));
-    read.inspect_err(|error| tracing::warn!("{} is reported on without its {name}: {error}", folder.display())).ok()
+    read.inspect_err(|error| tracing::warn!("{} is reported without its {name}: {error}", folder.display())).ok()
 }

@@ -266,7 +266,7 @@ pub(super) fn under(script: &str, definitions: &str) -> Outcome {
 
 #[test]
 fn a_reason_is_told_in_words() {
-    assert_eq!(Open::Silent(Symbol::new("x")).to_string(), "the model says nothing of x");
+    assert_eq!(Open::Silent(Symbol::new("x")).to_string(), "the model gives no value for x");
     assert_eq!(Open::GaveUp("too much").to_string(), "gave up: too much");
 }
 

@@ -83,7 +83,7 @@ fn checked(solver: &Solver, interrupt: &Interrupt) -> Result<Forking, String> {
             let task = solver.task(text, RunOptions { model: *model, ..RunOptions::default() });
             let run = forking.fork_now(&task, &limits, interrupt).map_err(|why| why.to_string())?;
             if shown(run) != *expected {
-                return Err("a forked run prints something else than a new process".to_owned());
+                return Err("a forked run prints different output from a new process".to_owned());
             }
         }
         // The servers of the check end here: later scripts have other headers.

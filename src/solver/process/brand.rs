@@ -84,7 +84,7 @@ pub(super) fn end_abandoned() {
     for pid in entries.flatten().filter_map(|entry| entry.file_name().to_str()?.parse::<i32>().ok()) {
         let is_abandoned = || Brand::of(pid).is_some_and(Brand::is_abandoned);
         if is_abandoned() && container(&pid.to_string()).as_ref() == Some(&ours) && is_abandoned() {
-            tracing::debug!(pid, "a process that a dead run has left is killed");
+            tracing::debug!(pid, "killing a process left over from a dead run");
             kill(Pid::from_raw(pid), Signal::SIGKILL).ok();
         }
     }

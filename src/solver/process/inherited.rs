@@ -31,15 +31,15 @@ fn too_low(cpu_seconds: u64, memory_bytes: u64, limits: &Limits) -> Option<Strin
     let mut wrong = Vec::new();
     if limits.cpu_seconds.is_finite() && (cpu_seconds as f64) < limits.cpu_seconds.ceil() + CPU_MARGIN_SECONDS {
         wrong.push(format!(
-            "this session ends each process after {cpu_seconds} s of CPU time (ulimit -Ht), before the {} s that a solver \
-             may take: such a run tells nothing. Start where there is no such limit, or choose shorter ones for solvers",
+            "this session ends each process after {cpu_seconds} s of CPU time (ulimit -Ht), before the {} s that a \
+             solver may take: such a run has no result. Lift this limit, or choose shorter solver limits",
             limits.cpu_seconds
         ));
     }
     if limits.memory_bytes != u64::MAX && memory_bytes < limits.memory_bytes {
         wrong.push(format!(
-            "this session leaves each process {:.1} GB of memory (ulimit -Hv), less than the {:.1} GB that a solver may \
-             use: it runs out of memory earlier than elsewhere. Start where there is no such limit",
+            "this session leaves each process {:.1} GB of memory (ulimit -Hv), less than the {:.1} GB that a solver \
+             may use: it runs out of memory earlier than elsewhere. Lift this limit",
             gigabytes(memory_bytes),
             gigabytes(limits.memory_bytes)
         ));
@@ -62,8 +62,8 @@ mod tests {
         assert_eq!(too_low(6, limits.memory_bytes, &limits), None);
         assert_eq!(too_low(3, 1, &Limits::wall(1.0)), None);
         insta::assert_snapshot!(too_low(3, 4_000_000_000, &limits).expect("both are too low"), @"
-        this session ends each process after 3 s of CPU time (ulimit -Ht), before the 5 s that a solver may take: such a run tells nothing. Start where there is no such limit, or choose shorter ones for solvers
-        this session leaves each process 4.0 GB of memory (ulimit -Hv), less than the 8.0 GB that a solver may use: it runs out of memory earlier than elsewhere. Start where there is no such limit
+        this session ends each process after 3 s of CPU time (ulimit -Ht), before the 5 s that a solver may take: such a run has no result. Lift this limit, or choose shorter solver limits
+        this session leaves each process 4.0 GB of memory (ulimit -Hv), less than the 8.0 GB that a solver may use: it runs out of memory earlier than elsewhere. Lift this limit
         ");
     }
 }

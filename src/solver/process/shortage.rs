@@ -16,7 +16,7 @@ pub fn patiently<T>(mut acquire: impl FnMut() -> io::Result<T>) -> io::Result<T>
     for _ in 1..ATTEMPTS {
         match acquire() {
             Err(error) if is_shortage(&error) => {
-                tracing::warn!(%error, "a process cannot be started now: it is tried again");
+                tracing::warn!(%error, "cannot start a process now; retrying");
                 std::thread::sleep(pause);
                 pause *= 2;
             }

@@ -39,12 +39,12 @@ fn base(like: &Value, known: &BTreeMap<String, Profile>) -> Result<Table, String
     let text = like.as_str().ok_or("`like` must be a string, \"NAME\" or \"NAME@VERSION\"")?;
     let spec = SolverSpec::parse(text).map_err(|error| format!("like = {text:?}: {error}"))?;
     if !spec.options.is_empty() {
-        return Err(format!("like = {text:?}: expected NAME or NAME@VERSION; options belong into `arguments`"));
+        return Err(format!("like = {text:?}: expected NAME or NAME@VERSION; options belong in `arguments`"));
     }
     // Whatever is not read yet is unknown, so that no circle can arise.
     let base = known.get(&spec.name).ok_or_else(|| {
         let names = known.keys().cloned().collect::<Vec<_>>().join(", ");
-        format!("like = {text:?}: no solver of this name stands before it; known there: {names}")
+        format!("like = {text:?}: no solver of this name is defined before it; defined so far: {names}")
     })?;
     let family = base.family().to_owned();
     let base = match spec.version {
@@ -130,11 +130,11 @@ mod tests {
     fn what_a_profile_cannot_be_like_is_said_with_file_and_line() {
         let later = "[[solver]]\nname = \"a\"\nlike = \"b\"\n[[solver]]\nname = \"b\"\nlike = \"cvc4\"\n";
         let cases = [
-            (later, "no solver of this name stands before it; known there: bitwuzla, bitwuzla-gcov, boolector,"),
-            ("[[solver]]\nname = \"a\"\nlike = \"a\"\n", "no solver of this name stands before it"),
+            (later, "no solver of this name is defined before it; defined so far: bitwuzla, bitwuzla-gcov, boolector,"),
+            ("[[solver]]\nname = \"a\"\nlike = \"a\"\n", "no solver of this name is defined before it"),
             ("[[solver]]\nname = \"a\"\nlike = 4\n", "`like` must be a string"),
             ("[[solver]]\nname = \"a\"\nlike = \"cvc4@new\"\n", "is not a version"),
-            ("[[solver]]\nname = \"a\"\nlike = \"cvc4 --quiet\"\n", "options belong into `arguments`"),
+            ("[[solver]]\nname = \"a\"\nlike = \"cvc4 --quiet\"\n", "options belong in `arguments`"),
             ("[[solver]]\nname = \"a\"\nlike = \"cvc4\"\nargument = []\n", "unknown field `argument`"),
             ("[[solver]]\nname = \"a\"\n", "missing field"),
         ];

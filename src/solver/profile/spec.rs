@@ -32,10 +32,10 @@ pub enum SpecError {
     #[error("a solver's name is missing in {0:?}: expected NAME[@VERSION] [OPTION…]")]
     NoName(String),
     /// A quote is not closed, or nothing follows a backslash.
-    #[error("{0:?} ends within quotes: words are read as a shell reads them, so that blanks of a path stand in quotes")]
+    #[error("{0:?} ends within quotes: words are split as in a shell, so quote a path that contains spaces")]
     OpenQuote(String),
     /// What it is like is said of a solver that has a name.
-    #[error("{0} is a solver that we know: `like=` is for one that is named by its path")]
+    #[error("{0} is a known solver: `like=` is only for a solver that is named by its path")]
     LikenessOfKnown(String),
     /// What follows `@` is no version.
     #[error("{0:?} is not a version: expected a number with dots, such as 4.8.10")]

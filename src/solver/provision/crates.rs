@@ -21,7 +21,7 @@ pub(super) fn unpack(setup: &Setup<'_>, name: &str, version: &str, parent: &Path
     let archive = record::files(&downloads).into_iter().find(|path| path.ends_with(&file));
     let archive = archive.ok_or_else(|| ProvisionError::ToolFailed {
         purpose,
-        exit: "no file came".to_owned(),
+        exit: "no file was downloaded".to_owned(),
         output: format!("expected {file} below {}; set CARGO_HOME to Cargo's folder", downloads.display()),
     })?;
     archive::check_hash(setup, &file, setup.profiles.pin(name, version, KIND), &archive::hash_file(&archive)?)?;

@@ -19,7 +19,7 @@ pub enum ProvisionError {
         spec: String,
     },
     /// Its source can be had in one version only.
-    #[error("{name} can be built in version {only} only, not {asked}")]
+    #[error("{name} can only be built in version {only}, not {asked}")]
     OneVersion {
         /// The solver.
         name: String,
@@ -71,7 +71,7 @@ pub enum ProvisionError {
     },
     /// The package has no command, and no library that one could be made with.
     #[error(
-        "{package} brings neither the command {command} nor the C interface that one could be made with (no library of it \
+        "{package} contains neither the command {command} nor a C interface to build one from (none of its libraries \
          has the function {function}): expected a newer version"
     )]
     NoInterface {

@@ -36,7 +36,7 @@ pub fn provide_newest(spec: &SolverSpec, setup: &Setup<'_>) -> Result<Solver, Pr
         Ok(release) => version_of(&release),
         Err(ProvisionError::Interrupted) => return Err(ProvisionError::Interrupted),
         Err(error) => {
-            (setup.progress)(Step::Stage(&format!("{error}; taking the version that is known")));
+            (setup.progress)(Step::Stage(&format!("{error}; using the known version")));
             return provide(spec, setup);
         }
     };

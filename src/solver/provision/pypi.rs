@@ -90,7 +90,7 @@ pub(super) fn download(
     tool::succeed(command, &purpose, setup.interrupt)?;
     let file = record::files(&files).into_iter().next().ok_or_else(|| ProvisionError::ToolFailed {
         purpose,
-        exit: "no file came".to_owned(),
+        exit: "no file was downloaded".to_owned(),
         output: String::new(),
     })?;
     let sha256 = hash_file(&file)?;

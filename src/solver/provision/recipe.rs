@@ -127,6 +127,6 @@ mod tests {
     fn another_version_is_refused_with_the_name_of_the_one_that_there_is() {
         let spec = "bitwuzla-gcov@0.10.0".parse().expect("a name");
         let error = super::super::find(&spec, &Profiles::built_in(), &Cache::at("none")).expect_err("no such source");
-        assert_eq!(error.to_string(), "bitwuzla-gcov can be built in version 0.8.0 only, not 0.10.0");
+        assert_eq!(error.to_string(), "bitwuzla-gcov can only be built in version 0.8.0, not 0.10.0");
     }
 }

@@ -111,7 +111,7 @@ fn an_executable_that_does_not_say_so_is_like_what_the_user_says() {
     let nobody = found("mine 0.3", " like=nobody").expect_err("no such solver").to_string();
     assert!(nobody.contains("no solver named nobody"), "{nobody}");
     let known = "z3 like=cvc5".parse::<SolverSpec>().expect_err("z3 is known").to_string();
-    assert_eq!(known, "z3 is a solver that we know: `like=` is for one that is named by its path");
+    assert_eq!(known, "z3 is a known solver: `like=` is only for a solver that is named by its path");
 }
 
 #[test]

@@ -56,7 +56,7 @@ impl fmt::Display for History {
         let Some(last_good) = self.last_good() else {
             return match self.older.iter().map(|(version, ..)| version.as_str()).collect::<Vec<_>>().join(", ").as_str()
             {
-                "" => f.write_str("I don't know: no older version was asked."),
+                "" => f.write_str("I don't know: no older version was tried."),
                 asked => write!(f, "I don't know: none of {asked} answers."),
             };
         };

@@ -63,7 +63,7 @@ mod tests {
         insta::assert_snapshot!(issue("z3@5.4.1", "z3", Some(&versions)), @r"
         z3@5.4.1 gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s; a QF_BV script of 14 bytes
 
-        z3@5.4.1 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 other random seeds it comes to no answer in 3 s either. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
+        z3@5.4.1 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 other random seeds it gives no answer in 3 s. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
 
         ```smt2
         (assert true)
@@ -89,7 +89,7 @@ mod tests {
         cvc5@1.4.2 gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s; a QF_BV script of 14 bytes
 
         **Describe the bug**
-        cvc5@1.4.2 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 other random seeds it comes to no answer in 3 s either. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
+        cvc5@1.4.2 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 other random seeds it gives no answer in 3 s. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
 
         ```smt2
         (assert true)
@@ -101,7 +101,7 @@ mod tests {
 
         Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s at most
 
-        Is this a regression? I don't know: no older version was asked.
+        Is this a regression? I don't know: no older version was tried.
 
         Reduced from 443 bytes.
 
@@ -121,7 +121,7 @@ mod tests {
         insta::assert_snapshot!(issue("boolector@3.2.4", "boolector", None), @r"
         boolector@3.2.4 gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s; a QF_BV script of 14 bytes
 
-        boolector@3.2.4 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 other random seeds it comes to no answer in 3 s either. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
+        boolector@3.2.4 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 other random seeds it gives no answer in 3 s. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
 
         ```smt2
         (assert true)
@@ -135,7 +135,7 @@ mod tests {
 
         Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s at most
 
-        Is this a regression? I don't know: no older version was asked.
+        Is this a regression? I don't know: no older version was tried.
 
         Reduced from 443 bytes.
         ");

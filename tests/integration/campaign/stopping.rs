@@ -227,7 +227,7 @@ fn a_run_whose_reference_refuses_everything_ends_with_its_words() {
     let error = run(&root, &config("population = 20\ngenerations = 3"), &options).unwrap_err().to_string();
     assert_eq!(
         error,
-        "the reference refuses 20 of 20 scripts of generation 0; of the last it says: error ((error \"no such option\"))"
+        "the reference refuses 20 of 20 scripts of generation 0; its last message: error ((error \"no such option\"))"
     );
     assert!(read(&root, "summary.json").contains("\"stop_reason\": \"failed\""), "what was measured is kept");
     // Somebody has mended the reference: what was refused stays so, and the run goes on.

@@ -271,7 +271,7 @@ fn a_hunt_goes_on_or_says_why_it_cannot() {
             assert_eq!(left.printed_json("hunt --resume hunt -n 15")["instances"], 15);
         } else {
             let refused = left.run("hunt --resume hunt");
-            assert!(String::from_utf8_lossy(&refused.stderr).contains("begin a new hunt"), "{refused:?}");
+            assert!(String::from_utf8_lossy(&refused.stderr).contains("start a new hunt"), "{refused:?}");
         }
         let after = left.contents("hunt/findings");
         assert!(findings.iter().all(|(name, bytes)| after.get(name) == Some(bytes)));

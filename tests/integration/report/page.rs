@@ -89,7 +89,7 @@ fn a_result_set_counts_when_all_of_it_was_measured_and_a_stopped_run_is_not_fini
     fs::write(root.join(names::SUMMARY), summary.replace("\"generations\",\n", "\"interrupted\",\n")).unwrap();
     let (written, page) = report(&[&root], &root.join("report"));
     assert_eq!((written.runs, written.unfinished), (1, 1));
-    assert!(page.contains("its times are those of the search: run."), "half a result set is no result set");
+    assert!(page.contains("so the times come from the search: run."), "half a result set is no result set");
     assert!(page.contains("/12</b><span>timeouts in result sets"), "all twelve members count");
     assert!(page.contains("Interrupted or failed before their budget was used: run."));
 }
@@ -196,11 +196,11 @@ fn what_a_hunt_found_is_shown_with_its_instance_and_a_run_without_a_hunt_says_no
     fs::write(root.join(names::HUNT).join("hunt.json"), hunt.to_string()).unwrap();
     fs::write(finding.join("reduced.smt2"), "(assert (str.< \"needle\" \"\"))\n").unwrap();
     let (_, page) = report(&[&root], &root.join("report"));
-    assert!(page.contains("Wrong answers, wrong models and crashes"));
+    assert!(page.contains("Wrong answers, invalid models and crashes"));
     assert!(page.contains("slow answers &lt;unsat&gt;") && page.contains("needle") && page.contains("(= a b) is true"));
     fs::remove_file(finding.join("reduced.smt2")).unwrap();
     let (_, page) = report(&[&root], &root.join("report"));
-    assert!(!page.contains("needle") && page.contains("Its file is not there any more.") && page.contains("(= a b)"));
+    assert!(!page.contains("needle") && page.contains("Its file no longer exists.") && page.contains("(= a b)"));
 }
 
 /// A triage of one run: a confirmed defect of two instances, and one that is probably the same.
@@ -236,7 +236,7 @@ fn distinct_defects_come_first_reduced_and_what_was_found_is_folded() {
     let (_, page) = report(&[&root], &root.join("report"));
     let place = |text: &str| page.find(text).unwrap_or_else(|| panic!("{text}"));
     assert!(page.contains("has 1 confirmed performance defect;") && page.contains("<b>1</b><span>confirmed defect<"));
-    assert!(page.contains("1 distinct defect, one") && page.contains("The triage was stopped before its end: run."));
+    assert!(page.contains("1 distinct defect, one") && page.contains("The triage was stopped early: run."));
     let order = [
         "<h3>Distinct defects</h3>",
         "small1",
@@ -264,9 +264,9 @@ fn a_cluster_whose_folder_was_cleared_away_is_named_and_the_others_are_reported_
     let mut program = assert_cmd::Command::cargo_bin("mulstringfuzz").unwrap();
     let said = program.arg("report").arg(&root).assert().success().get_output().stderr.clone();
     let said = String::from_utf8(said).unwrap();
-    assert!(said.contains("triage/clusters/001 is reported on without its instance.smt2"), "{said}");
+    assert!(said.contains("triage/clusters/001 is reported without its instance.smt2"), "{said}");
     let page = fs::read_to_string(root.join("report/report.html")).unwrap();
-    assert!(page.contains("small1") && page.contains("large002") && page.contains("Its file is not there any more."));
+    assert!(page.contains("small1") && page.contains("large002") && page.contains("Its file no longer exists."));
 }
 
 #[test]

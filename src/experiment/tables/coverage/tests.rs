@@ -93,5 +93,5 @@ fn what_different_builds_cover_is_not_put_together() {
     experiment.write("seeds/001", 7, "#...");
     experiment.write("opfuzz/001", 8, "#...");
     let said = Tables::of(&experiment.folder).unwrap_err().to_string();
-    assert!(said.contains("opfuzz/001 is of other seeds, or of another build"), "{said}");
+    assert!(said.contains("opfuzz/001 used different seeds or a different solver build"), "{said}");
 }

@@ -59,8 +59,9 @@ pub(super) struct Commits {
 
 impl Commits {
     pub(super) fn open(args: &Bisect, build: &str, target: &str, interrupt: &Interrupt) -> anyhow::Result<Self> {
-        let mut options =
-            words(target).filter(|it| !it.is_empty()).context("--target must be a path, perhaps with options")?;
+        let mut options = words(target)
+            .filter(|it| !it.is_empty())
+            .context("--target must be a path, optionally followed by options")?;
         let executable = PathBuf::from(options.remove(0));
         let is_inside = executable.components().all(|it| matches!(it, Component::Normal(_) | Component::CurDir))
             && executable.file_name().is_some();
@@ -82,7 +83,7 @@ impl Commits {
             .map_err(|source| NotWritten { path: work.clone(), source })?;
         ensure!(
             lock.try_lock().is_ok(),
-            "another bisection works in {}: wait for it, or name another --work",
+            "another bisection is running in {}: wait for it, or name another --work",
             work.display()
         );
         progress!("{} commits; builds and results are kept in {}", revisions.len(), work.display());
@@ -183,7 +184,7 @@ impl Commits {
                 return Ok(Err(format!("the build was killed, or reached --build-limit; see {}", log.display())));
             }
             () if !ended.succeeded() => Some("the build failed".to_owned()),
-            () => (!made.is_file()).then(|| format!("the build made no {}", self.executable.display())),
+            () => (!made.is_file()).then(|| format!("the build did not produce {}", self.executable.display())),
         };
         let state = &mut self.states[revision];
         state.broken = why.map(|why| format!("{why}; see {}", log.display()));
@@ -249,11 +250,11 @@ impl History for Commits {
 fn range(repo: &Path, ends: [&str; 2], interrupt: &Interrupt) -> anyhow::Result<Vec<Revision>> {
     let [good, bad] = ends.map(|end| {
         git(repo, &["rev-parse", "--verify", "--end-of-options", &format!("{end}^{{commit}}")], interrupt)
-            .with_context(|| format!("{end} is no commit of {}", repo.display()))
+            .with_context(|| format!("{end} is not a commit of {}", repo.display()))
     });
     let (good, bad) = (good?, bad?);
     let is_ordered = good != bad && git(repo, &["merge-base", "--is-ancestor", &good, &bad], interrupt).is_ok();
-    ensure!(is_ordered, "--good {} is no ancestor of --bad {}; `git merge-base` names one", ends[0], ends[1]);
+    ensure!(is_ordered, "--good {} is not an ancestor of --bad {}; `git merge-base` names one", ends[0], ends[1]);
     let log = |range: &str| {
         git(
             repo,

@@ -23,7 +23,7 @@ impl Releases {
             let spec = SolverSpec::parse(text).ok().filter(|spec| !spec.is_path());
             let known = spec.and_then(|spec| Some((profiles.get(&spec).ok()?, spec)));
             known.with_context(|| {
-                format!("{text} is no released solver, such as z3@5.4.2; git revisions need --build and --target")
+                format!("{text} is not a released solver, such as z3@5.4.2; git revisions need --build and --target")
             })
         };
         let (((_, first), good), ((profile, last), bad)) = (released(&args.good)?, released(&args.bad)?);

@@ -66,7 +66,8 @@ fn update(home: &Path, culprits: &BTreeMap<String, Culprit>) -> anyhow::Result<(
         recount(&run, &mut summary)?;
     }
     progress!(
-        "{}: the culprits are recorded; it has {} now. Defects of one commit become one, and `triage` confirms any cause that was split off",
+        "{}: the culprits are recorded; it has {} now. Defects with the same first bad commit are merged, and \
+         `triage` confirms any cause that was split off",
         home.display(),
         counted(store.defects().count(), "confirmed defect")
     );

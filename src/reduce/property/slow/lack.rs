@@ -24,7 +24,8 @@ impl Slow<'_> {
                 let Timed { answer, cpu_seconds, .. } = timed;
                 let target = self.target.name();
                 format!(
-                    "{target} is not slow each time: {answer} after {cpu_seconds:.2} s of CPU time now, otherwise before"
+                    "{target} is not slow each time: {answer} after {cpu_seconds:.2} s of CPU time, unlike in an \
+                     earlier run"
                 )
             }
             Err(lack) => lack,
@@ -65,7 +66,8 @@ impl Slow<'_> {
         }
         if timed.answer == Answer::Timeout && !self.gives_up {
             return Ok(Err(format!(
-                "{target} stopped after {:.2} s of CPU time: remove a time limit of its own, such as the script's :timeout",
+                "{target} stopped after {:.2} s of CPU time: remove the solver's own time limit, such as the \
+                 script's :timeout",
                 timed.cpu_seconds
             )));
         }
@@ -76,7 +78,7 @@ impl Slow<'_> {
 
 /// That the solver of this name does not take the script, if that is what it answers.
 pub fn refusal(solver: &str, answer: &Answer) -> Option<String> {
-    answer.is_refusal().then(|| format!("{solver} does not take the script: {answer}"))
+    answer.is_refusal().then(|| format!("{solver} does not accept the script: {answer}"))
 }
 
 /// That the reference of this name does not answer within so many seconds.
