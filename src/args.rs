@@ -1,6 +1,7 @@
 //! The command line: one struct a verb, which stands beside the verb in `cmd/`, and which verb does what.
 
 mod command_line;
+mod tasks;
 
 use clap::{ArgAction, Parser, Subcommand};
 pub use command_line::CommandLine;

@@ -2,7 +2,7 @@
 
 use clap::{Arg, ArgMatches, Args, Command, CommandFactory, FromArgMatches, Subcommand};
 
-use super::{Cli, Verb};
+use super::{Cli, Verb, tasks};
 use crate::cmd::fuzz::{self, Added};
 use crate::cmd::guard::Guard;
 use crate::cmd::output::StandardOutput;
@@ -50,14 +50,15 @@ impl CommandLine {
                 "How solvers are started for screening. Confirmations and findings always come from a new process \
                  [default: auto]",
             );
-        Guard::augment_subcommands(Cli::command()).mut_subcommands(|verb| {
+        let command = Guard::augment_subcommands(Cli::command()).mut_subcommands(|verb| {
             let verb = match verb.get_name() {
                 "fuzz" => Added::augment(verb),
                 "reduce" => GoodVersion::augment_args(verb),
                 _ => verb,
             };
             if SCREENING.contains(&verb.get_name()) { verb.arg(executor.clone()) } else { verb }
-        })
+        });
+        tasks::grouped(command)
     }
 
     /// Reads the arguments of this process.
