@@ -77,6 +77,5 @@ fn print(written: &Written, json: bool, output: &mut dyn Write) -> anyhow::Resul
         runs: written.runs,
         unfinished: written.unfinished,
     };
-    serde_json::to_writer_pretty(&mut *output, &row)?;
-    Ok(writeln!(output)?)
+    crate::job::write_json(output, &row)
 }

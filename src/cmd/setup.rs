@@ -89,8 +89,7 @@ pub fn run(args: &SetupArgs, interrupt: &Interrupt, output: &mut dyn Write) -> a
 
 fn print(rows: &[Row], json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
     if json {
-        serde_json::to_writer_pretty(&mut *output, rows)?;
-        writeln!(output)?;
+        crate::job::write_json(output, rows)?;
     } else {
         for Row { solver, version, path } in rows {
             writeln!(output, "{solver:<16} {version:<12} {}", path.display())?;

@@ -122,8 +122,7 @@ pub fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
     }
     let mut report = Vec::new();
     if args.json {
-        serde_json::to_writer_pretty(&mut report, &all)?;
-        writeln!(report)?;
+        crate::job::write_json(&mut report, &all)?;
     } else {
         for each in &all {
             each.query.iter().try_for_each(|query| write!(report, "query {query}: "))?;

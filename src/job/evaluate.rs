@@ -9,7 +9,6 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::Context;
 use serde::Serialize;
 
 use crate::console::say;
@@ -146,8 +145,7 @@ pub fn run(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<Eval
         return Ok(EvaluatedFiles { entries, ended: Ok(()) });
     }
     let evaluator = evaluator(args, interrupt)?;
-    let threads = rayon::ThreadPoolBuilder::new().num_threads(args.jobs.get()).build();
-    let pool = threads.context("cannot start threads")?;
+    let pool = crate::job::thread_pool(args.jobs.get())?;
     let ended = evaluate(&evaluator, &inputs, &mut entries, &pool, interrupt)
         .and_then(|()| again::run_again(args, &evaluator, &inputs, &pool, interrupt));
     let ended = ended.map(|totals| entries.extend(totals.map(|together| Some(Entry::Together { together }))));

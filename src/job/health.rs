@@ -143,8 +143,7 @@ fn of_path(
 
 fn print(rows: &[Row], json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
     if json {
-        serde_json::to_writer_pretty(&mut *output, rows)?;
-        writeln!(output)?;
+        crate::job::write_json(output, rows)?;
         return Ok(());
     }
     writeln!(output, "{:<12} {:<10} {:<14} {:<11} summary", "name", "version", "health", "dialect")?;

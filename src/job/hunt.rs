@@ -16,8 +16,6 @@ mod watch;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-use anyhow::Context;
-
 use super::place::remove_folder;
 use super::solvers::provided;
 use crate::console::Console;
@@ -86,8 +84,7 @@ impl Begun {
         interrupt: &Interrupt,
     ) -> anyhow::Result<(Outcome, anyhow::Result<()>)> {
         let Begun { args, seeds, before, out, .. } = self;
-        let pool =
-            rayon::ThreadPoolBuilder::new().num_threads(args.jobs.get()).build().context("cannot start threads")?;
+        let pool = crate::job::thread_pool(args.jobs.get())?;
         let order = args.shuffle.then(|| seeds.shuffled(args.seed));
         let plan = Plan {
             instances: args.instances(),

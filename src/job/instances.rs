@@ -6,11 +6,12 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context;
 
+use super::folders::{Results, has_any};
 use super::input::is_standard_input;
 use crate::defects::views::WITNESSES;
 use crate::note;
 use crate::number::counted;
-use crate::record::names::{CONFIG, PATTERN, REDUCED, STORE};
+use crate::record::names::{PATTERN, REDUCED};
 use crate::record::{INSTANCE, version};
 use crate::text::uncompressed_name;
 
@@ -164,7 +165,8 @@ fn files_below(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
     for entry in sorted(folder)? {
         files.extend(if entry.is_dir() { files_below(&entry)? } else { vec![entry] });
     }
-    let is_result = holds_defects(folder) || [INSTANCE, CONFIG, STORE].iter().any(|name| folder.join(name).is_file());
+    let is_result =
+        holds_defects(folder) || folder.join(INSTANCE).is_file() || has_any(folder, &[Results::Run, Results::Store]);
     files.retain(|file| !is_result || is_script(file));
     Ok(files)
 }

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use anyhow::{Context, bail, ensure};
+use anyhow::{bail, ensure};
 use serde::Serialize;
 
 use crate::job::input::{parsed, read, warn_of_escapes, with_query};
@@ -97,7 +97,7 @@ fn measured(
     interrupt: &Interrupt,
 ) -> anyhow::Result<Matrix> {
     let provers: Vec<&dyn Prover> = provers.iter().map(|prover| prover as &dyn Prover).collect();
-    let pool = rayon::ThreadPoolBuilder::new().num_threads(args.jobs.get()).build().context("cannot start threads")?;
+    let pool = crate::job::thread_pool(args.jobs.get())?;
     let runs = args.out.as_ref().map(|folder| Table::open(&folder.join(RUNS))).transpose()?.map(Mutex::new);
     let failure = Mutex::new(None);
     let measure = if args.answers { Measure::Answers } else { Measure::Time };

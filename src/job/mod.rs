@@ -7,6 +7,7 @@ pub mod eval;
 pub mod evaluate;
 pub mod experiment;
 pub mod explain;
+mod folders;
 pub mod fuzz;
 pub mod generate;
 pub mod health;
@@ -25,3 +26,18 @@ pub mod reduce;
 pub mod similarity;
 pub(crate) mod solvers;
 pub mod triage;
+
+use std::io::Write;
+
+use anyhow::Context;
+
+/// A pool of `jobs` worker threads.
+pub(crate) fn thread_pool(jobs: usize) -> anyhow::Result<rayon::ThreadPool> {
+    rayon::ThreadPoolBuilder::new().num_threads(jobs).build().context("cannot start threads")
+}
+
+/// Writes a value as indented JSON, followed by a line break.
+pub(crate) fn write_json(output: &mut dyn Write, value: &(impl serde::Serialize + ?Sized)) -> anyhow::Result<()> {
+    serde_json::to_writer_pretty(&mut *output, value)?;
+    Ok(writeln!(output)?)
+}

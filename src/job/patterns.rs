@@ -6,14 +6,14 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, ensure};
 
+use super::folders::{Results, is_run_or_triage};
 use super::input::{read, read_script};
 use super::instances::scripts_at;
 use super::known::whole_record;
 use crate::console::say;
-use crate::defects::views::{CLUSTERS, ISSUE, JSON};
-use crate::experiment::names::PLAN;
+use crate::defects::views::{CLUSTERS, ISSUE};
 use crate::known::{self, Pattern};
-use crate::record::names::{CONFIG, DEFECTS, PATTERN, REDUCED, STORE};
+use crate::record::names::{DEFECTS, PATTERN, REDUCED};
 use crate::record::{INSTANCE, Lesson, read_json};
 use crate::smtlib::script::Script;
 
@@ -52,7 +52,7 @@ pub(super) fn known_at(path: &Path) -> anyhow::Result<KnownAt> {
         return Ok(KnownAt { patterns: patterns_in(path)?, ..KnownAt::default() });
     }
     let files = scripts_at(path)?;
-    let is_result = |folder: &Path| [CONFIG, JSON, PLAN, STORE].iter().any(|name| folder.join(name).is_file());
+    let is_result = |folder: &Path| is_run_or_triage(folder) || Results::Experiment.are_in(folder);
     let (has_results, below) = (is_result(path), super::instances::sorted(path)?);
     // A nightly job's folder is empty at first, and its runs may have no defects.
     let is_for_runs = below.is_empty() || below.iter().any(|it| is_result(it));

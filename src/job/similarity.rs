@@ -242,8 +242,7 @@ fn print_diff(
 
 fn print(row: &Row, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
     if json {
-        serde_json::to_writer_pretty(&mut *output, row)?;
-        writeln!(output)?;
+        crate::job::write_json(output, row)?;
     } else {
         writeln!(output, "{:.6}", row.similarity)?;
     }

@@ -56,6 +56,27 @@ pub struct TriageRequest {
     pub extent: Extent,
 }
 
+impl TriageRequest {
+    /// The triage of a run in the run's own folder, with its solvers and limits, on one core and without a budget.
+    pub(crate) fn of_run(root: &Path, config: &Config, profiles: Option<&Path>) -> anyhow::Result<Self> {
+        Ok(TriageRequest {
+            inputs: vec![root.to_owned()],
+            out: root.join(names::TRIAGE),
+            target: config.target.parse()?,
+            reference: config.reference.parse()?,
+            also: Vec::new(),
+            limit: config.limit,
+            confirm_limit: Some(config.confirm.limit),
+            budget: None,
+            known: Vec::new(),
+            no_explain: false,
+            jobs: NonZeroUsize::MIN,
+            profiles: profiles.map(Path::to_owned),
+            extent: Extent::Reports,
+        })
+    }
+}
+
 /// How far a triage goes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Extent {

@@ -9,6 +9,7 @@ mod new_variable;
 mod replace_operator;
 
 pub use add_assertion::AddAssertion;
+pub(super) use add_assertion::add_assertion;
 pub use delete_assertion::DeleteAssertion;
 pub use delete_variable::DeleteVariable;
 pub use exchange_subterms::ExchangeSubterms;

@@ -1,5 +1,7 @@
 //! The last step: short names, and no logic if it is not needed; checked once, together, with the result.
 
+use std::hash::Hash;
+
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::search::{Search, Stop};
@@ -50,15 +52,11 @@ impl Search<'_> {
 /// The script with its declared symbols called `a`, `b`, `c`… in the order of their declarations.
 pub fn renamed(script: &Script) -> Script {
     let taken: Vec<Symbol> = kept_names(script);
-    let mut names = short_names().filter(|name| !taken.contains(name));
-    let mut map: FxHashMap<Symbol, Symbol> = FxHashMap::default();
-    for command in &script.commands {
-        if let Command::Declare(declaration) = command
-            && let Some(name) = names.next()
-        {
-            map.insert(declaration.name, name);
-        }
-    }
+    let declared = script.commands.iter().filter_map(|command| match command {
+        Command::Declare(declaration) => Some(declaration.name),
+        _ => None,
+    });
+    let map = shortened(declared, |name| taken.contains(&name));
     let verbatim = script.commands.iter().any(|command| matches!(command, Command::Other(text) if !text.as_str().starts_with("(set-") && !text.as_str().starts_with("(get-")));
     if verbatim {
         // A command that is kept as text may name anything.
@@ -116,6 +114,11 @@ fn kept_names(script: &Script) -> Vec<Symbol> {
     names
 }
 
+/// Maps the old names, in order, to the shortest names that are not taken.
+fn shortened<N: Eq + Hash>(old: impl Iterator<Item = N>, is_taken: impl Fn(Symbol) -> bool) -> FxHashMap<N, Symbol> {
+    old.zip(short_names().filter(|&name| !is_taken(name))).collect()
+}
+
 /// `a` to `z`, then `aa`, `ab`…
 fn short_names() -> impl Iterator<Item = Symbol> {
     (0_usize..).map(|number| {
@@ -146,17 +149,14 @@ fn all_renamed(script: &Script) -> Option<Script> {
         places.extend(datatype.constructors.into_iter().flat_map(|it| constructor_names(&tokens, it)));
     }
     places.sort_unstable();
-    let old: FxHashSet<&str> = places.iter().map(|&at| tokens.word(at)).collect();
+    let mut old = FxHashSet::default();
+    let in_order: Vec<&str> = places.iter().map(|&at| tokens.word(at)).filter(|&word| old.insert(word)).collect();
     let kept: FxHashSet<&str> =
         tokens.all().map(|at| tokens.word(at)).filter(|it| !old.contains(it)).chain(RESERVED).collect();
-    let (mut unused, mut names) =
-        (short_names().map(Symbol::as_str).filter(|it| !kept.contains(it)), FxHashMap::default());
-    for at in places {
-        names.entry(tokens.word(at)).or_insert_with(|| unused.next().unwrap_or_default());
-    }
+    let names = shortened(in_order.into_iter(), |name| kept.contains(name.as_str()));
     let new = |word: &str| match names.get(word) {
-        Some(&name) => Some(name.to_owned()),
-        None => Some(format!("is-{}", names.get(word.strip_prefix("is-")?)?)),
+        Some(name) => Some(name.as_str().to_owned()),
+        None => Some(format!("is-{}", names.get(word.strip_prefix("is-")?)?.as_str())),
     };
     tokens.patched([&tokens.all().filter_map(|at| Some((at..at + 1, new(tokens.word(at))?))).collect()])
 }

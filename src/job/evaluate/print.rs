@@ -18,8 +18,7 @@ impl EvaluatedFiles {
 fn print(entries: &[Option<Entry>], json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
     let entries: Vec<&Entry> = entries.iter().flatten().collect();
     if json {
-        serde_json::to_writer_pretty(&mut *output, &entries)?;
-        writeln!(output)?;
+        crate::job::write_json(output, &entries)?;
         return Ok(());
     }
     // That a file is no sound script was said on standard error already.

@@ -1,6 +1,5 @@
 //! The triage of a run's candidates, within what the experiment gives it.
 
-use std::num::NonZeroUsize;
 use std::path::Path;
 
 use super::task::solvers;
@@ -28,22 +27,13 @@ pub(super) fn run(
         Triage::default()
     } else {
         let (config, _) = recorded(root)?;
-        let out = root.join(names::TRIAGE);
+        // One core: as many tasks as there are cores run side by side.
         let args = TriageRequest {
-            inputs: vec![root.to_owned()],
-            out,
-            target: config.target.parse()?,
-            reference: config.reference.parse()?,
-            also: Vec::new(),
-            limit: config.limit,
             confirm_limit: settings.confirm_limit,
             budget: Some(allowance),
-            known: Vec::new(),
             no_explain: true,
-            // One core: so many tasks as there are cores run side by side.
-            jobs: NonZeroUsize::MIN,
-            profiles: profiles.map(Path::to_owned),
             extent: Extent::Counts,
+            ..TriageRequest::of_run(root, &config, profiles)?
         };
         triaged(&args, None, interrupt, None)?.triage
     };

@@ -11,7 +11,7 @@ use crate::campaign::{Report, Reserve, StopReason, grace};
 use crate::config::Config;
 use crate::console::say;
 use crate::job::recorded::recorded;
-use crate::job::triage::{Extent, TriageRequest, triaged};
+use crate::job::triage::{TriageRequest, triaged};
 use crate::record::format::Summary;
 use crate::record::{RunDirectory, names};
 use crate::solver::process::Interrupt;
@@ -89,19 +89,9 @@ impl Afterwards<'_> {
         interrupt: &Interrupt,
     ) -> anyhow::Result<()> {
         let request = TriageRequest {
-            inputs: vec![run.root().to_owned()],
-            out: run.path(names::TRIAGE),
-            target: config.target.parse()?,
-            reference: config.reference.parse()?,
-            also: Vec::new(),
-            limit: config.limit,
-            confirm_limit: Some(config.confirm.limit),
             budget: Some(allowance.map_or(Duration::ZERO, |allowance| allowance.cpu)),
-            known: Vec::new(),
-            no_explain: false,
             jobs: self.jobs,
-            profiles: self.profiles.map(Path::to_owned),
-            extent: Extent::Reports,
+            ..TriageRequest::of_run(run.root(), config, self.profiles)?
         };
         triaged(&request, Some(run), interrupt, allowance.map_or(Some(Instant::now()), |it| it.deadline)).map(drop)
     }

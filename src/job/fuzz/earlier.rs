@@ -9,7 +9,7 @@ use crate::defects::{Dismissal, Fact, Session, Store};
 use crate::guard::test::{self, Test};
 use crate::hunt::likeness::Likeness;
 use crate::hunt::outcome::{Defect, Outcome, names as hunt_names};
-use crate::job::instances::sorted;
+use crate::job::folders::{Results, entries};
 use crate::job::known::whole_record;
 use crate::job::recorded::recorded;
 use crate::oracle::prover::{Prover, Question};
@@ -82,8 +82,8 @@ impl Earlier {
                 self.findings.push(finding);
             }
         }
-        if !RunDirectory::is_begun(path) {
-            return sorted(path)?.iter().try_for_each(|below| self.add(below));
+        if !Results::Run.are_in(path) {
+            return entries(path, None)?.iter().try_for_each(|below| self.add(below));
         }
         // TOML has no larger numbers.
         self.next_seed = self.next_seed.max(Some(recorded(path)?.0.seed.wrapping_add(1) % (1 << 63)));

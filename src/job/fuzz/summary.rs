@@ -28,8 +28,7 @@ impl Fuzzed {
     /// When `output` cannot be written.
     pub(crate) fn print(&self, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
         if json {
-            serde_json::to_writer_pretty(&mut *output, &self.summary)?;
-            writeln!(output)?;
+            crate::job::write_json(output, &self.summary)?;
         } else {
             output.write_all(self.text().as_bytes())?;
         }

@@ -7,20 +7,18 @@ use anyhow::ensure;
 
 use crate::config::parse_duration;
 use crate::defects::Store;
-use crate::defects::views::{CLUSTERS, JSON, REPORT_JSON, WITNESSES};
+use crate::defects::views::{CLUSTERS, REPORT_JSON, WITNESSES};
 use crate::guard::test::Test;
-use crate::hunt::outcome::{
-    Defect as Finding,
-    names::{FINDINGS, HUNT},
-};
+use crate::hunt::outcome::{Defect as Finding, names::FINDINGS};
+use crate::job::folders::{Results, entries, has_any};
 use crate::job::fuzz::aftermath::label;
 use crate::job::input::{parsed, read, with_query};
-use crate::job::instances::{is_script, scripts_at, sorted};
+use crate::job::instances::scripts_at;
 use crate::job::recorded::recorded;
 use crate::operator::declarations::is_status;
 use crate::oracle::correctness::Kind;
 use crate::oracle::performance::Confirmed;
-use crate::record::{INSTANCE, RunDirectory, names, read_json, version};
+use crate::record::{INSTANCE, names, read_json, version};
 use crate::smtlib::canonical::canonical_hash;
 use crate::smtlib::script::{Command, Script};
 use crate::solver::answer::Answer;
@@ -159,19 +157,12 @@ fn gather(path: &Path, files: &mut Vec<PathBuf>) -> anyhow::Result<bool> {
         }
         return Ok(true);
     }
-    let is_run = RunDirectory::is_begun(path);
-    let mut is_result = is_run || [JSON, HUNT].iter().any(|it| path.join(it).is_file());
-    let only_defects = is_result;
-    for below in sorted(path)?.iter().filter(|it| {
-        if only_defects {
-            [names::DEFECTS, CLUSTERS, FINDINGS].iter().any(|name| it.ends_with(name))
-        } else {
-            it.is_dir() || is_script(it)
-        }
-    }) {
+    let mut is_result = has_any(path, &[Results::Run, Results::Triage, Results::Hunt]);
+    let only: Option<&[&str]> = is_result.then_some(&[names::DEFECTS, CLUSTERS, FINDINGS]);
+    for below in &entries(path, only)? {
         is_result |= gather(below, files)?;
     }
-    if is_run && path.join(names::HUNT).is_dir() {
+    if Results::Run.are_in(path) && path.join(names::HUNT).is_dir() {
         let ((config, environment), mut found) = (recorded(path)?, Vec::new());
         let target = label(&config.target, "target", &environment)?;
         gather(&path.join(names::HUNT), &mut found)?;

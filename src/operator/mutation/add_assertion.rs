@@ -18,11 +18,21 @@ impl Mutator for AddAssertion {
 
     fn mutate(&self, script: &mut Script, rng: &mut FuzzRng, context: &Context<'_>) -> MutationResult {
         let scope = Scope::of(script);
-        if scope.is_empty() {
-            return MutationResult::Skipped;
-        }
-        let assertion = context.grammar.assertion(&mut script.terms, &scope, rng);
-        script.commands.insert(declarations::assertion_point(script), Command::Assert(assertion));
-        MutationResult::Mutated
+        add_assertion(script, &scope, rng, context)
     }
+}
+
+/// Adds a random assertion over the variables of `scope`, if it has any.
+pub(crate) fn add_assertion(
+    script: &mut Script,
+    scope: &Scope,
+    rng: &mut FuzzRng,
+    context: &Context<'_>,
+) -> MutationResult {
+    if scope.is_empty() {
+        return MutationResult::Skipped;
+    }
+    let assertion = context.grammar.assertion(&mut script.terms, scope, rng);
+    script.commands.insert(declarations::assertion_point(script), Command::Assert(assertion));
+    MutationResult::Mutated
 }

@@ -1,10 +1,10 @@
 //! `add`: one more assertion, at the end.
 
 use crate::generator::{Scope, is_about_strings};
-use crate::operator::mutation::{MutationResult, Mutator};
+use crate::operator::mutation::{MutationResult, Mutator, add_assertion};
 use crate::operator::{Context, declarations};
 use crate::random::FuzzRng;
-use crate::smtlib::script::{Command, Script};
+use crate::smtlib::script::Script;
 use crate::smtlib::sort::Sort;
 
 /// `stringbreak` adds to scripts of fewer commands only.
@@ -35,11 +35,6 @@ impl Mutator for Add {
                 }
             }
         }
-        if scope.is_empty() {
-            return MutationResult::Skipped;
-        }
-        let assertion = context.grammar.assertion(&mut script.terms, &scope, rng);
-        script.commands.insert(declarations::assertion_point(script), Command::Assert(assertion));
-        MutationResult::Mutated
+        add_assertion(script, &scope, rng, context)
     }
 }

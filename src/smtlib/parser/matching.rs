@@ -4,7 +4,7 @@ use super::super::lexer::{Token, TokenKind};
 use super::super::signature::{Bindings, SortPattern};
 use super::super::sort::Sort;
 use super::super::symbol::Symbol;
-use super::super::term::{Head, Parts, TermId};
+use super::super::term::{Head, TermId};
 use super::Parser;
 use super::error::{Fault, Parsed};
 use super::scope::{Mark, Meaning, NameId};
@@ -23,17 +23,7 @@ impl<'a> Parser<'a> {
             TokenKind::LeftParenthesis => self.match_pattern(binders)?,
             TokenKind::RightParenthesis => {
                 self.expect(TokenKind::RightParenthesis, "')' after the cases of the match")?;
-                let parts = Parts {
-                    head: Head::Match,
-                    sort: self.terms.sort(first),
-                    arguments: &self.values[base..],
-                    words: &[],
-                    binders: &self.binders[binders as usize..],
-                };
-                let term = self.terms.intern(parts);
-                self.values.truncate(base);
-                self.binders.truncate(binders as usize);
-                return Ok(Some(term));
+                return Ok(Some(self.close_binder(Head::Match, first, base, binders)));
             }
             _ => return Err(Fault::new(token.start, self.found(token), "another case or ')'")),
         }

@@ -316,8 +316,12 @@ impl Parser<'_> {
     fn finish_binder(&mut self, frame: Frame, head: Head, binders: u32, mark: Mark) -> Parsed<TermId> {
         self.expect(TokenKind::RightParenthesis, "')' after the body")?;
         self.scope.undo(mark);
-        let base = frame.base as usize;
         let body = self.values[self.values.len() - 1];
+        Ok(self.close_binder(head, body, frame.base as usize, binders))
+    }
+
+    /// Pops the values from `base` and the variables from `binders` on, and makes a term of them with the sort of `body`.
+    pub(super) fn close_binder(&mut self, head: Head, body: TermId, base: usize, binders: u32) -> TermId {
         let parts = Parts {
             head,
             sort: self.terms.sort(body),
@@ -328,7 +332,7 @@ impl Parser<'_> {
         let term = self.terms.intern(parts);
         self.values.truncate(base);
         self.binders.truncate(binders as usize);
-        Ok(term)
+        term
     }
 
     /// Reads the attributes of `(! t …)` and the ')' after them.
