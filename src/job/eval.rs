@@ -29,7 +29,7 @@ pub struct EvalRequest {
     pub model: PathBuf,
     /// How the model's string literals are read: smtlib-2.5 or smtlib-2.6 [default: found out from both texts].
     pub dialect: Option<Dialect>,
-    /// Further operators, in the syntax of the built-in theory files.
+    /// A file with more operators, in the syntax of the built-in theory files.
     pub theory: Vec<PathBuf>,
     /// Print values and evidence as JSON, on standard output.
     pub json: bool,
@@ -84,7 +84,7 @@ pub fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
     let needs_model = script.declarations().next().is_some();
     anyhow::ensure!(
         !needs_model || holds_something(&printed),
-        "{} is empty: a model is what a solver prints for (get-model) or (get-value …)",
+        "{} is empty: expected a solver's output for (get-model) or (get-value …)",
         args.model.display()
     );
     let dialect = args.dialect.unwrap_or_else(|| model::literal_dialect(&printed, &text));
@@ -122,8 +122,7 @@ pub fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
     }
     let mut report = Vec::new();
     if args.json {
-        serde_json::to_writer_pretty(&mut report, &all)?;
-        writeln!(report)?;
+        crate::job::write_json(&mut report, &all)?;
     } else {
         for each in &all {
             each.query.iter().try_for_each(|query| write!(report, "query {query}: "))?;

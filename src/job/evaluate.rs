@@ -9,7 +9,6 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::Context;
 use serde::Serialize;
 
 use crate::console::say;
@@ -35,7 +34,7 @@ pub struct EvaluateRequest {
     pub files: Vec<PathBuf>,
     /// The solver under test, as "NAME OPTION…" or "NAME@VERSION OPTION…".
     pub target: SolverSpec,
-    /// The solver that it is compared with.
+    /// The reference solver, which the target is compared with.
     pub reference: SolverSpec,
     /// The instrumented build of the target; default: NAME-gcov at the target's version.
     pub instrumented: Option<SolverSpec>,
@@ -56,7 +55,7 @@ pub struct EvaluateRequest {
     pub no_coverage: bool,
     /// Scripts to evaluate at once.
     pub jobs: NonZeroUsize,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
 }
 
@@ -137,14 +136,16 @@ pub fn run(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<Eval
     let (inputs, mut entries) = read_all(args);
     if args.gcda.is_some() {
         let names: BTreeSet<_> = inputs.iter().map(|input| input.file.file_stem()).collect();
-        anyhow::ensure!(names.len() == inputs.len(), "--gcda needs files of different names: each names a folder");
+        anyhow::ensure!(
+            names.len() == inputs.len(),
+            "--gcda needs files of different names, because each name becomes a folder"
+        );
     }
     if inputs.is_empty() {
         return Ok(EvaluatedFiles { entries, ended: Ok(()) });
     }
     let evaluator = evaluator(args, interrupt)?;
-    let threads = rayon::ThreadPoolBuilder::new().num_threads(args.jobs.get()).build();
-    let pool = threads.context("cannot start threads")?;
+    let pool = crate::job::thread_pool(args.jobs.get())?;
     let ended = evaluate(&evaluator, &inputs, &mut entries, &pool, interrupt)
         .and_then(|()| again::run_again(args, &evaluator, &inputs, &pool, interrupt));
     let ended = ended.map(|totals| entries.extend(totals.map(|together| Some(Entry::Together { together }))));
@@ -244,7 +245,7 @@ fn evaluator(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<Ev
         None => match twin_or_reason(&target, &profiles, &cache)? {
             Ok(twin) => Some(twin),
             Err([why, hint]) => {
-                say!("{why}: nothing counts lines ({hint})");
+                say!("{why}: coverage is not measured ({hint})");
                 None
             }
         },

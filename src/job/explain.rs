@@ -6,8 +6,6 @@ use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use anyhow::Context;
-
 use super::input::{read_script, with_query};
 use crate::exit::NotWritten;
 use crate::explain::explainer::{Explainer, Limits, Observed};
@@ -49,7 +47,7 @@ pub struct ExplainRequest {
     pub budget: Duration,
     /// Dimensions to measure at once.
     pub jobs: NonZeroUsize,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
     /// Write explanation.md, flamegraph.svg, growth.svg and growth.csv in this folder.
     pub out: Option<PathBuf>,
@@ -99,7 +97,7 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     let observed = Observed { cpu: args.observe_limit, soft: args.observe_soft_limit };
     let scaled = Limits { each: args.limit, all: args.budget };
     let explainer = Explainer::open(&target, named, (observed, scaled), &profiles, &cache, interrupt)?;
-    let pool = rayon::ThreadPoolBuilder::new().num_threads(args.jobs.get()).build().context("cannot start threads")?;
+    let pool = crate::job::thread_pool(args.jobs.get())?;
     let explanation = Explanation {
         where_time_goes: explainer.where_time_goes(&script, relative.as_ref(), interrupt)?,
         growth: explainer.growth(&script, (&prover, &reference), &pool, interrupt)?,

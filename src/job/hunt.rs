@@ -16,8 +16,6 @@ mod watch;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-use anyhow::Context;
-
 use super::place::remove_folder;
 use super::solvers::provided;
 use crate::console::Console;
@@ -86,8 +84,7 @@ impl Begun {
         interrupt: &Interrupt,
     ) -> anyhow::Result<(Outcome, anyhow::Result<()>)> {
         let Begun { args, seeds, before, out, .. } = self;
-        let pool =
-            rayon::ThreadPoolBuilder::new().num_threads(args.jobs.get()).build().context("cannot start threads")?;
+        let pool = crate::job::thread_pool(args.jobs.get())?;
         let order = args.shuffle.then(|| seeds.shuffled(args.seed));
         let plan = Plan {
             instances: args.instances(),
@@ -129,7 +126,8 @@ impl Begun {
         let has_timeouts = |tally: &Tally| tally.answers.values().any(|it| it.contains_key(Answer::Timeout.name()));
         if matches!((&screening, &hunted), (Screening::Ladder(_), Ok((outcome, _))) if has_timeouts(&outcome.tally)) {
             console.say(
-                "the hunt gave slower instances up early, as timeouts; a new hunt with --limit gives each the same time",
+                "the hunt gave slower instances up early, as timeouts; a new hunt with --limit gives each the same \
+                 time",
             );
         }
         console.close();
@@ -150,7 +148,7 @@ impl Begun {
             remove_folder(&self.out)?;
         }
         let reasons = outcome.tally.reasons();
-        anyhow::bail!("there are no scripts among the seeds that can be read:\n{}", reasons.trim_end())
+        anyhow::bail!("no seed script can be read:\n{}", reasons.trim_end())
     }
 }
 

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use anyhow::{Context, bail, ensure};
+use anyhow::{bail, ensure};
 use serde::Serialize;
 
 use crate::job::input::{parsed, read, warn_of_escapes, with_query};
@@ -43,7 +43,7 @@ pub struct MatrixRequest {
     /// defects each solver has (releases.csv, .svg, .png), and each run as it ends, with --answers all
     /// of an instance together (runs.csv).
     pub out: Option<PathBuf>,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
 }
 
@@ -97,7 +97,7 @@ fn measured(
     interrupt: &Interrupt,
 ) -> anyhow::Result<Matrix> {
     let provers: Vec<&dyn Prover> = provers.iter().map(|prover| prover as &dyn Prover).collect();
-    let pool = rayon::ThreadPoolBuilder::new().num_threads(args.jobs.get()).build().context("cannot start threads")?;
+    let pool = crate::job::thread_pool(args.jobs.get())?;
     let runs = args.out.as_ref().map(|folder| Table::open(&folder.join(RUNS))).transpose()?.map(Mutex::new);
     let failure = Mutex::new(None);
     let measure = if args.answers { Measure::Answers } else { Measure::Time };
@@ -152,7 +152,7 @@ fn read_all(args: &MatrixRequest) -> anyhow::Result<(Vec<Subject>, Vec<LeftOut>)
     }
     match left_out.first() {
         Some(first) if subjects.is_empty() && !first.reason.ends_with(NO_QUERY) => {
-            bail!("there is no script that can be read: {}", first.reason)
+            bail!("no script can be read: {}", first.reason)
         }
         _ => Ok((subjects, left_out)),
     }

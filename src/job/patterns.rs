@@ -6,14 +6,14 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, ensure};
 
+use super::folders::{Results, is_run_or_triage};
 use super::input::{read, read_script};
 use super::instances::scripts_at;
 use super::known::whole_record;
 use crate::console::say;
-use crate::defects::views::{CLUSTERS, ISSUE, JSON};
-use crate::experiment::names::PLAN;
+use crate::defects::views::{CLUSTERS, ISSUE};
 use crate::known::{self, Pattern};
-use crate::record::names::{CONFIG, DEFECTS, PATTERN, REDUCED, STORE};
+use crate::record::names::{DEFECTS, PATTERN, REDUCED};
 use crate::record::{INSTANCE, Lesson, read_json};
 use crate::smtlib::script::Script;
 
@@ -52,7 +52,7 @@ pub(super) fn known_at(path: &Path) -> anyhow::Result<KnownAt> {
         return Ok(KnownAt { patterns: patterns_in(path)?, ..KnownAt::default() });
     }
     let files = scripts_at(path)?;
-    let is_result = |folder: &Path| [CONFIG, JSON, PLAN, STORE].iter().any(|name| folder.join(name).is_file());
+    let is_result = |folder: &Path| is_run_or_triage(folder) || Results::Experiment.are_in(folder);
     let (has_results, below) = (is_result(path), super::instances::sorted(path)?);
     // A nightly job's folder is empty at first, and its runs may have no defects.
     let is_for_runs = below.is_empty() || below.iter().any(|it| is_result(it));
@@ -124,7 +124,7 @@ pub(super) fn lessons_in(file: &Path) -> anyhow::Result<Option<Vec<Lesson>>> {
     let text = text.trim_start_matches('\u{feff}');
     let is_json = text.starts_with('{') || file.extension().is_some_and(|extension| extension == "jsonl");
     let lessons = is_json.then(|| serde_json::Deserializer::from_str(text).into_iter().collect::<Result<_, _>>());
-    lessons.transpose().with_context(|| format!("{} is no known.jsonl of a run", file.display()))
+    lessons.transpose().with_context(|| format!("{} is not the known.jsonl of a run", file.display()))
 }
 
 /// A pipe, such as the shell's `<(…)`, can be read only once, so it is taken to hold patterns.

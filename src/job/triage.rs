@@ -50,10 +50,31 @@ pub struct TriageRequest {
     pub no_explain: bool,
     /// Instances to reduce at once.
     pub jobs: NonZeroUsize,
-    /// A file of further solver profiles.
+    /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
     /// How far it goes.
     pub extent: Extent,
+}
+
+impl TriageRequest {
+    /// The triage of a run in the run's own folder, with its solvers and limits, on one core and without a budget.
+    pub(crate) fn of_run(root: &Path, config: &Config, profiles: Option<&Path>) -> anyhow::Result<Self> {
+        Ok(TriageRequest {
+            inputs: vec![root.to_owned()],
+            out: root.join(names::TRIAGE),
+            target: config.target.parse()?,
+            reference: config.reference.parse()?,
+            also: Vec::new(),
+            limit: config.limit,
+            confirm_limit: Some(config.confirm.limit),
+            budget: None,
+            known: Vec::new(),
+            no_explain: false,
+            jobs: NonZeroUsize::MIN,
+            profiles: profiles.map(Path::to_owned),
+            extent: Extent::Reports,
+        })
+    }
 }
 
 /// How far a triage goes.
@@ -74,7 +95,9 @@ pub enum Extent {
 pub fn usual_settings(inputs: &[PathBuf]) -> anyhow::Result<Config> {
     inputs.iter().try_for_each(|input| version::check(input))?;
     match inputs.iter().find(|input| input.join(names::CONFIG).is_file()) {
-        Some(run) => Ok(recorded(run).context("name --target, --reference and --limit to do without the run's")?.0),
+        Some(run) => {
+            Ok(recorded(run).context("name --target, --reference and --limit to replace the run's settings")?.0)
+        }
         None => Ok(Config::resolve(Settings::default())?),
     }
 }

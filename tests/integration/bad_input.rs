@@ -1,4 +1,4 @@
-//! Input that nobody writes by hand, to every verb that reads scripts: read right, or refused with its file, line and column,
+//! Unusual input, to every subcommand that reads scripts: read right, or refused with its file, line and column,
 //! in bounded memory and without a panic.
 //!
 //! Each verb runs under a limit of address space. There is none of time that a test could fail by on a slow machine, but
@@ -290,7 +290,7 @@ fn a_line_of_fifty_megabytes_is_read() {
     }
     // STORM repeats what it takes from a seed hundreds of times.
     let storm = program(&ground.path(), &["mutate", "storm", "--jobs", "1", "scripts/literal.smt2"]);
-    assert!(stderr(&storm).contains("no part of it is short enough"), "{}", stderr(&storm));
+    assert!(stderr(&storm).contains("no subformula is short enough"), "{}", stderr(&storm));
 }
 
 #[test]

@@ -48,7 +48,7 @@ fn recorded(
 ) -> anyhow::Result<Option<External>> {
     let script = read(instance, asked.dialect)?;
     let bytes = fs::metadata(instance).with_context(|| format!("cannot read {}", instance.display()))?.len();
-    let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().context("cannot start threads")?;
+    let pool = crate::job::thread_pool(1)?;
     let before = own_cpu_seconds();
     let seconds = || meter.spent().solver_seconds + own_cpu_seconds() - before;
     let plan = Plan {
@@ -64,7 +64,7 @@ fn recorded(
     let reduction = reduced(&script, asked.property(), &plan, &|_, _, _| {}, interrupt)?;
     let (cpu_seconds, said) = (seconds(), String::new());
     let Some(reduction) = reduction.filter(|_| !interrupt.is_set()) else {
-        let ended = "the solvers did not show it again".to_owned();
+        let ended = "the finding did not reproduce".to_owned();
         let record = External { succeeded: false, ended, cpu_seconds, candidates: None, said };
         return Ok(Some(record).filter(|_| !interrupt.is_set()));
     };

@@ -36,7 +36,7 @@ pub(crate) struct Regress {
     /// For `git bisect run`: exit with 125 if the solver is unusable or refuses a script, and with 128 on bad input
     #[arg(long)]
     bisect: bool,
-    /// Also try up to eight further witnesses of each defect
+    /// Also try up to eight more witnesses of each defect
     #[arg(long)]
     witnesses: bool,
     /// Runs at once
@@ -65,7 +65,7 @@ impl Regress {
     fn test_all(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
         let tests = self.suite.tests(self.witnesses)?;
         let target = InstalledProver::new(provided(&self.target, &self.suite.profiles()?, interrupt)?);
-        let pool = rayon::ThreadPoolBuilder::new().num_threads(self.jobs.get()).build()?;
+        let pool = crate::job::thread_pool(self.jobs.get())?;
         let results: Vec<Tested> =
             pool.install(|| tests.par_iter().map(|test| test.run(&target, interrupt)).collect::<Result<_, _>>())?;
         let [passed, failed, errors] = [Outcome::Pass, Outcome::Fail, Outcome::Error]
