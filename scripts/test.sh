@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what the tests need and runs them, on the real solvers. Solvers and tools stay in the user's cache folder.
 #
-#   scripts/test.sh                  all tests, then the fuzz targets for a fixed number of runs
+#   scripts/test.sh                  all tests and the examples, then the fuzz targets for a fixed number of runs
 #   scripts/test.sh --quick          for everyday work: without the slow tests (.config/nextest.toml), Slurm, the browser and fuzzing
 #   scripts/test.sh [--quick] WORD…  only the tests that have a WORD in their names; other options go to `cargo nextest run`
 #
@@ -44,6 +44,12 @@ if [ "$profile" = default ]; then
 fi
 "$nextest" nextest run --locked --profile "$profile" "$@"
 if [ "$profile" = default ] && [ $# = 0 ]; then
+    runs=$(mktemp -d)
+    examples=${CARGO_TARGET_DIR:-target}/debug/examples
+    "$examples/reduce" | grep -F str.len
+    "$examples/campaign" "$runs/campaign" 4
+    "$examples/objective" "$runs/objective" 4
+    rm -r "$runs"
     scripts/fuzz.sh --ci
 fi
 [ -z "${skipped:-}" ] || echo "$skipped" >&2

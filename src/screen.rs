@@ -40,6 +40,8 @@ pub(crate) struct Ladder<'a> {
     /// The form of the references that screens.
     pub(crate) references: &'a References,
     pub(crate) rungs: Rungs,
+    /// The run's whole limit.
+    pub(crate) limit: Duration,
     /// Whether the reference is another version of the target. It is then asked where the target gives up, and their counts
     /// of work can be compared however small they are.
     pub(crate) has_versions: bool,
@@ -69,7 +71,9 @@ impl Ladder<'_> {
         is_known: bool,
         interrupt: &Interrupt,
     ) -> Result<Screened, EvaluateError> {
-        let Rungs { first, last, last_work, .. } = self.rungs;
+        let is_selected = self.compares_work && !individual.parents.is_empty();
+        let Rungs { first, last, last_work, .. } =
+            if is_selected { self.rungs.for_offspring(self.limit) } else { self.rungs };
         let referred = OnceCell::new();
         let goes_on = || {
             let refer = || self.refer(individual, interrupt);

@@ -5,6 +5,7 @@ use std::sync::OnceLock;
 
 use anyhow::Context;
 
+use crate::job::thread_pool;
 use crate::oracle::OracleError;
 use crate::reduce::property::{Judgement, Property, Rigour};
 use crate::reduce::strategy::{Freedom, Strategy};
@@ -70,7 +71,7 @@ impl Reducer {
             seed: 0,
             most_tests: self.max_tests,
             enough: &|| self.interrupt.is_set(),
-            pool: &rayon::ThreadPoolBuilder::new().num_threads(self.jobs.get()).build()?,
+            pool: &thread_pool(self.jobs.get())?,
             trusting: false,
         };
         let reduction = reduce(script, &property, &plan, &|_, _, _| {}, &self.interrupt);

@@ -3,7 +3,7 @@
 //! Patterns and the time that learning took decide what is selected, so each goes into `known.jsonl` with its generation, and is
 //! taken from there when the run is resumed or replayed. Operators decide only what is bred, which is recorded anyway.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::{Campaign, CampaignError, Setup, Source};
 use crate::defects::Signature;
@@ -31,8 +31,8 @@ pub(super) struct Knowledge {
     /// All patterns, those that were known beforehand first.
     pub(super) patterns: Vec<Pattern>,
     pub(super) avoided: Vec<Operators>,
-    /// The first reduced script of each set of operators.
-    pub(super) reduced: BTreeMap<Operators, Script>,
+    /// The operators of each reduced script.
+    reduced: BTreeSet<Operators>,
     /// Further scripts for the next generation.
     pub(super) probes: Vec<Script>,
     /// CPU seconds of all lessons.
@@ -52,10 +52,7 @@ impl Knowledge {
             self.patterns.extend(known::read(text, "known.jsonl")?);
         }
         let reduced = lesson.core.as_ref().and_then(|text| parse(text, "", &ParseOptions::default()).ok());
-        let reduced = reduced.map(|script| (Signature::of(&script).operators, script));
-        if let Some((operators, script)) = reduced.filter(|(operators, _)| !operators.is_empty()) {
-            self.reduced.entry(operators).or_insert(script);
-        }
+        self.reduced.extend(reduced.map(|it| Signature::of(&it).operators).filter(|it| !it.is_empty()));
         self.seconds += lesson.solver_seconds;
         Ok(())
     }
@@ -73,7 +70,7 @@ impl Knowledge {
     /// Whether a script has a known pattern, or all operators of a reduced script.
     pub(super) fn explains(&self, script: &Script) -> bool {
         let operators = Signature::of(script).operators;
-        self.reduced.keys().any(|it| it.is_subset(&operators)) || self.occurs_in(script)
+        self.reduced.iter().any(|it| it.is_subset(&operators)) || self.occurs_in(script)
     }
 
     /// A newborn as it is bred: without what is known, nearly always; `None` if it stays as it is.
@@ -109,11 +106,12 @@ impl Campaign<'_> {
     /// Lets the next generation aim at the rewrites in which target and reference differ. The paper's variants do not.
     pub(super) fn aim(&mut self, store: &mut Store, examiner: &dyn Examine) -> Result<(), CampaignError> {
         let (setup, generation) = (self.setup, self.state.next_generation());
-        if generation > 0 && self.state.preset.sources.iter().any(|(source, _)| source.needs_probes()) {
+        let share = self.state.preset.sources.iter().find_map(|(source, _)| source.probing_share());
+        if let Some(share) = share.filter(|_| generation > 0) {
             let searched = self.state.totals.charged_seconds - self.state.knowledge.seconds;
             let rng = &mut rng_for(setup.config.seed ^ STREAM, generation, u32::MAX);
             let before = store.learning_seconds();
-            match probes((store, searched), examiner, (&|rng| setup.fresh.generate(rng), rng), setup.interrupt) {
+            match probes((store, searched, share), examiner, (&|rng| setup.fresh.generate(rng), rng), setup.interrupt) {
                 Err(OracleError::Interrupted) => {}
                 probes => self.state.knowledge.probes = probes?,
             }

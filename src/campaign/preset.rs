@@ -3,7 +3,7 @@
 use super::feedback::{COVERAGE, Feedback, RUNTIME_DIFFERENCE, SIMPLICITY, TARGET_TIME, WORK_DIFFERENCE};
 use super::scheduler::{Ageing, Crowded, Elites, Nsga2, Scheduler, Slowest};
 use super::sources::{
-    Children, Fresh, Immigrants, Mutants, Neighbours, Probes, ScriptSource, Smallest, Storm, Stringbreak, Theories,
+    Children, Fresh, Immigrants, Mutants, Probes, ScriptSource, Smallest, Storm, Stringbreak, Theories,
 };
 use crate::config::{Config, Screening};
 use crate::search::{Crowding, Strategy, TimeObjective, Variant};
@@ -20,16 +20,8 @@ pub(super) struct Preset {
     pub(super) beginners: u32,
 }
 
-/// What a preset is fitted to.
-#[derive(Clone, Copy)]
-struct Sizes {
-    /// Of the population.
-    size: u32,
-    /// The slots of small scripts.
-    small: u32,
-    /// Whether the reference is another version of the target.
-    has_versions: bool,
-}
+/// The population size, and the slots of small scripts.
+type Sizes = (u32, u32);
 
 /// A variant that the released [`Variant`] cannot name. It has the generator, mutators and ladder of `diverse`.
 #[derive(Debug)]
@@ -63,15 +55,15 @@ pub(crate) const NAMED: &[Named] = &[
         preset.sources.pop();
         preset
     }),
-    on_work("work-no-neighbours", |sizes| work(Sizes { has_versions: true, ..sizes })),
-    Named { name: "fresh", compares_work: false, preset: |it| only(&Fresh, it.size) },
-    Named { name: "smallest", compares_work: false, preset: |it| only(&Smallest, it.size) },
+    Named { name: "fresh", compares_work: false, preset: |(size, _)| only(&Fresh, size) },
+    Named { name: "smallest", compares_work: false, preset: |(size, _)| only(&Smallest, size) },
 ];
 
+/// For searches that have no other lead.
+const PROBES: Probes = Probes { share: 1.0 };
 const AGEING: Ageing = Ageing { survival: Nsga2(Crowded::Counters), generations: 12, least_ratio: 1.3 };
 
-/// Between two versions, the neighbours of a defect show the same change again.
-fn work(Sizes { size, small, has_versions }: Sizes) -> Preset {
+fn work((size, small): Sizes) -> Preset {
     let part = |share: f64| (f64::from(size) * share).ceil() as u32;
     Preset {
         sources: vec![
@@ -80,8 +72,7 @@ fn work(Sizes { size, small, has_versions }: Sizes) -> Preset {
             (&Mutants, part(0.3)),
             (&Storm, part(0.05)),
             (&Smallest, small.div_ceil(4)),
-            (&Neighbours, if has_versions { 0 } else { part(0.4) }),
-            (&Probes, 0),
+            (&Probes { share: 0.1 }, 0),
         ],
         adapts: true,
         feedbacks: vec![WORK_DIFFERENCE, COVERAGE, SIMPLICITY],
@@ -102,7 +93,7 @@ fn only(source: &'static dyn ScriptSource, size: u32) -> Preset {
     }
 }
 
-fn released(config: &Config, Sizes { size, small, .. }: Sizes, has_ladder: bool) -> Preset {
+fn released(config: &Config, (size, small): Sizes, has_ladder: bool) -> Preset {
     let variant = config.variant;
     let fresh = (f64::from(size) * variant.immigrants()) as u32;
     let time = if variant.time_objective() == TimeObjective::Target { TARGET_TIME } else { RUNTIME_DIFFERENCE };
@@ -119,7 +110,7 @@ fn released(config: &Config, Sizes { size, small, .. }: Sizes, has_ladder: bool)
         beginners: size,
     };
     if has_ladder && variant == Variant::Diverse {
-        preset.sources.extend([(&Smallest as &dyn ScriptSource, small), (&Probes, 0)]);
+        preset.sources.extend([(&Smallest as &dyn ScriptSource, small), (&PROBES, 0)]);
     }
     match variant.strategy() {
         Strategy::Nsga2 => preset,
@@ -147,12 +138,11 @@ pub(crate) fn variant_named(name: &str) -> Result<(Variant, Option<&'static Name
 impl Preset {
     pub(super) fn of(config: &Config, screening: &Screening) -> Self {
         // No run has more small scripts, and a damaged number would make a generation without end.
-        let small = screening.small_slots.min(config.population.saturating_mul(2));
-        let sizes = Sizes { size: config.population, small, has_versions: screening.unknown_counts };
+        let sizes = (config.population, screening.small_slots.min(config.population.saturating_mul(2)));
         let named = screening.variant.as_deref().and_then(named);
         let preset = named.map_or_else(|| released(config, sizes, screening.ladder.is_some()), |it| (it.preset)(sizes));
         if screening.scheduled {
-            Preset { sources: vec![(&Theories, sizes.size), (&Probes, 0)], adapts: false, ..preset }
+            Preset { sources: vec![(&Theories, sizes.0), (&PROBES, 0)], adapts: false, ..preset }
         } else {
             preset
         }

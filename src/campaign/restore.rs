@@ -95,9 +95,9 @@ fn member(record: &MemberRecord, setup: &Setup<'_>, recorder: &mut Recorder) -> 
     let options = ParseOptions { dialect: Some(DIALECT) };
     let script = parser::parse(&record.script, "checkpoint", &options).map_err(|error| unfit(error.to_string()))?;
     let individual =
-        record.individual(script.compacted()).ok_or_else(|| unfit("its fingerprint is no number".to_owned()))?;
+        record.individual(script.compacted()).ok_or_else(|| unfit("its fingerprint is not a number".to_owned()))?;
     if canonical_hash(&individual.script) != individual.fingerprint {
-        return Err(unfit("its script is another one's".to_owned()));
+        return Err(unfit("its script does not match its fingerprint".to_owned()));
     }
     let known = known(Arc::new(individual), setup, recorder)?;
     Ok(Member {

@@ -5,7 +5,7 @@ mod generated;
 
 use std::ops::Range;
 
-pub(super) use derived::{Children, Mutants, Neighbours, Storm, Stringbreak};
+pub(super) use derived::{Children, Mutants, Storm, Stringbreak};
 pub(super) use generated::{Fresh, Immigrants, Probes, Smallest, Theories};
 
 use super::Setup;
@@ -27,9 +27,9 @@ pub(super) trait ScriptSource: std::fmt::Debug + Sync {
         false
     }
 
-    /// Whether the run must compare the rewrites of its solvers for it.
-    fn needs_probes(&self) -> bool {
-        false
+    /// If the run must compare the rewrites of its solvers for it: the share of the search's time that this may take at first.
+    fn probing_share(&self) -> Option<f64> {
+        None
     }
 
     /// Whether it goes through a list, and so needs the same number of slots in every generation.

@@ -33,8 +33,8 @@ Examples:
   # a build of your own on bit-vectors, without what an earlier run has found
   mulstringfuzz fuzz --target ./build/z3 --reference bitwuzla --generator qf-bv --known runs/bits --out runs/mine
   # the paper's algorithm on the paper's solvers
-  mulstringfuzz fuzz --variant default --no-learn --target z3str3 --reference cvc4 --budget 24h --out runs/paper
-  # go on after Ctrl-C
+  mulstringfuzz fuzz --variant paper --no-learn --target z3str3 --reference cvc4 --budget 24h --out runs/paper
+  # resume after Ctrl-C
   mulstringfuzz fuzz --resume runs/z3 --budget 2h";
 
 /// The headings of the options.
@@ -83,12 +83,12 @@ pub struct FuzzArgs {
     /// Stop after N generations without a better mean t-score
     #[arg(long, value_name = "N", value_parser = whole::<u32>, help_heading = STOP)]
     pub stagnation: Option<u32>,
-    /// How to search. diverse: each fresh script draws its own operators, most of every generation is fresh, and
-    /// the best script of each set of operators survives. swarm: the same scripts, but the survival of default.
-    /// work: NSGA-II on the solvers' own counts of work. paper, or default: the paper's; with --no-learn, its algorithm [default: diverse]
+    /// How to search. work: NSGA-II on the solvers' own counts of work. diverse: mostly fresh scripts, and the best
+    /// script of each set of operators survives. fresh: random scripts. paper (or default): the paper's search; with
+    /// --no-learn, its exact algorithm [default: diverse]
     #[arg(long, value_name = "VARIANT", help_heading = SEARCH)]
     pub variant: Option<Variant>,
-    /// What fresh scripts are about; the logic follows from it. all shares the budget among all theories; seeds only mutates --seeds
+    /// The theory of fresh scripts. all shares the budget among all theories; seeds only mutates --seeds
     /// [default: strings]
     #[arg(long, value_name = "NAME", value_parser = clap::builder::PossibleValuesParser::new(generator::graded::generator_names()), help_heading = SEARCH)]
     pub generator: Option<String>,
@@ -126,7 +126,7 @@ pub struct FuzzArgs {
     /// CPU time of the run that yields coverage and trace [default: 1s, or 500ms where the limit is 1s by default]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = MEASURING)]
     pub observe_limit: Option<Duration>,
-    /// The target's own, repeatable limit of that run, in its own units (Z3: rlimit); 0 for none [default: what it
+    /// A deterministic limit for that run, in the target's own units (Z3: rlimit); 0 for none [default: what it
     /// usually reaches within --observe-limit]
     #[arg(long, value_name = "N", help_heading = MEASURING)]
     pub observe_soft_limit: Option<u64>,
@@ -154,15 +154,15 @@ pub struct FuzzArgs {
     /// CPU time of confirmation runs [default: 4 times the limit, or 5s where the limit is 1s by default]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = AFTERWARDS)]
     pub confirm_limit: Option<Duration>,
-    /// Leave all defects candidates
+    /// Do not confirm candidates
     #[arg(long, help_heading = AFTERWARDS)]
     pub no_confirm: bool,
     /// Skip the triage of what was found. The search leaves it a tenth of the --budget; without a budget, it may take a
-    /// tenth of the run's core time, or two minutes if that is more
+    /// tenth of the run's CPU time, or two minutes if that is more
     #[arg(long, help_heading = AFTERWARDS)]
     pub no_triage: bool,
     /// Skip the hunt among scripts on which a solver may be wrong. The search leaves it a twentieth of the --budget;
-    /// without a budget, it may take a twentieth of the run's core time, or one minute if that is more
+    /// without a budget, it may take a twentieth of the run's CPU time, or one minute if that is more
     #[arg(long, help_heading = AFTERWARDS)]
     pub no_hunt: bool,
     /// Where to record the run; must not exist [default: runs/fuzz-001, or the next free number]

@@ -24,19 +24,23 @@ const COMPARED: usize = 24;
 const PER_OPERATOR: usize = 6;
 const MOST: usize = 18;
 /// Comparing may take so many CPU seconds, and then this share of the search.
-const FIRST_SECONDS: f64 = 5.0;
+const FIRST_SECONDS: f64 = 20.0;
 const SHARE: f64 = 0.03;
+/// It takes these before any share applies.
+const AT_ONCE_SECONDS: f64 = 0.5;
 
-/// The probes for the next generation of a search whose evaluations took `searched` CPU seconds.
+/// The probes for the next generation of a search whose evaluations took `searched` CPU seconds. `first_share` of those
+/// paces the first seconds of comparing.
 pub(crate) fn probes(
-    (store, searched): (&mut Store, f64),
+    (store, searched, first_share): (&mut Store, f64, f64),
     examiner: &dyn Examine,
     (fresh, rng): (&dyn Fn(&mut FuzzRng) -> Script, &mut FuzzRng),
     interrupt: &Interrupt,
 ) -> Result<Vec<Script>, OracleError> {
     let spent =
         store.spent().iter().find(|it| it.purpose == Purpose::FirstLooks).map_or(0.0, |it| it.spent.solver_seconds);
-    if !examiner.compares_rewrites() || spent > FIRST_SECONDS + SHARE * searched {
+    let allowed = (AT_ONCE_SECONDS + first_share * searched).min(FIRST_SECONDS + SHARE * searched);
+    if !examiner.compares_rewrites() || spent > allowed {
         return Ok(Vec::new());
     }
     let (work, avoided) = (Work::new(&[], f64::INFINITY, interrupt), store.avoided());

@@ -8,8 +8,10 @@ use crate::config::Config;
 use crate::random::{FuzzRng, pick};
 use crate::search::nsga2::Ranked;
 
-/// A source makes at most so many scripts for each member that may have offspring.
-const OFFSPRING_EACH: usize = 2;
+/// A source makes so many scripts for each doubling of the work ratio of a member that may have offspring, and one at least.
+const OFFSPRING_PER_DOUBLING: f64 = 2.0;
+/// Few mutations make a script costlier, so the best members need most of the offspring.
+const TOURNAMENT: usize = 4;
 
 #[derive(Debug)]
 pub(in crate::campaign) struct Ageing {
@@ -29,7 +31,7 @@ impl Ageing {
 }
 
 impl Scheduler for Ageing {
-    /// Binary tournaments on the first feedback, or on one that the calling program has added: in three objectives hardly any
+    /// Tournaments on the first feedback, or on one that the calling program has added: in three objectives hardly any
     /// member dominates another.
     fn parents(&self, state: &State, config: &Config, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
         let members =
@@ -39,10 +41,13 @@ impl Scheduler for Ageing {
         let deciding: Vec<usize> =
             std::iter::once(0).chain((state.preset.feedbacks.len()..).take(state.added.len())).collect();
         let winner = |_| {
-            let (one, other, &by) = (pick(rng, &active)?, pick(rng, &active)?, pick(rng, &deciding)?);
-            Some(if one.1[by] > other.1[by] { one.0 } else { other.0 })
+            let &by = pick(rng, &deciding)?;
+            let drawn = (0..TOURNAMENT).filter_map(|_| pick(rng, &active));
+            Some(drawn.max_by(|one, other| one.1[by].total_cmp(&other.1[by]))?.0)
         };
-        (0..count.min(OFFSPRING_EACH * active.len())).filter_map(winner).collect()
+        let ratios = active.iter().map(|&(index, _)| state.population[index].known.behaviour.work_ratio());
+        let earned: f64 = ratios.map(|ratio| (OFFSPRING_PER_DOUBLING * ratio.log2()).max(1.0)).sum();
+        (0..count.min(earned as usize)).filter_map(winner).collect()
     }
 
     fn survivors(

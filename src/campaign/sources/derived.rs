@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::{ATTEMPTS, Bred, Generation, ScriptSource};
+use super::{Bred, Generation, ScriptSource};
 use crate::campaign::mutators;
 use crate::evaluate::individual::{Individual, Origin};
 use crate::operator::Context;
@@ -11,14 +11,12 @@ use crate::operator::offspring::{Variation, offspring};
 use crate::operator::storm::assignment::Assignments;
 use crate::operator::storm::{Bounds, Pools, prepared};
 use crate::operator::stringfuzz::DOUBLE;
-use crate::random::{FuzzRng, between, chance, pick};
+use crate::random::{FuzzRng, chance};
 use crate::search::single_objective::{self, MUTATION_ROUNDS};
 use crate::smtlib::script::Script;
 
 /// The share of mutants whose literals are doubled instead, which makes a costly script costlier.
 const DOUBLED: f64 = 0.15;
-/// A neighbour is at most so many mutations away from a reduced script.
-const MOST_STEPS: u32 = 2;
 /// STORM's instances stay about as small as their parents.
 const STORM_BOUNDS: Bounds = Bounds { depth: 1, assertions: 4 };
 
@@ -111,30 +109,6 @@ impl ScriptSource for Mutants {
         generation.mutate(slots, |script, rng| {
             mutate_once(script, if chance(rng, DOUBLED) { &[&DOUBLE] } else { &mutators::MIXED }, rng, &context)
         });
-    }
-}
-
-/// Mutants of reduced scripts that no known cause explains. A solver that is slow on one operator is often slow on a related one.
-#[derive(Debug)]
-pub(in crate::campaign) struct Neighbours;
-
-impl ScriptSource for Neighbours {
-    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
-        let (context, knowledge) = (generation.context(), &generation.state.knowledge);
-        let reduced: Vec<&Script> = knowledge.reduced.values().collect();
-        for slot in slots {
-            generation.draw(slot, |rng| {
-                let mut mutant = |_| {
-                    let mut script = (*pick(rng, &reduced)?).clone();
-                    for _ in 0..between(rng, 1, MOST_STEPS) {
-                        mutate_once(&mut script, &mutators::MIXED, rng, &context)?;
-                    }
-                    Some(script).filter(|it| !knowledge.explains(it))
-                };
-                let script = (0..ATTEMPTS).find_map(&mut mutant)?;
-                Some(Bred { origin: Origin::Mutation, ..Bred::new(slot, script, "neighbour") })
-            });
-        }
     }
 }
 

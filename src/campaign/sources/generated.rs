@@ -7,8 +7,8 @@ use super::{Bred, Generation, ScriptSource};
 use crate::evaluate::individual::Origin;
 use crate::generator::small::Small;
 
-/// Each chosen parent has about so many offspring, from all sources together.
-const SLOTS_PER_PARENT: u32 = 3;
+/// So many sources breed from each choice of a parent.
+const SLOTS_PER_PARENT: u32 = 2;
 
 /// The run's generator.
 #[derive(Debug)]
@@ -71,7 +71,9 @@ impl ScriptSource for Smallest {
 
 /// Scripts that aim at missing rewrites. It takes as many slots as there are probes, so it stands last.
 #[derive(Debug)]
-pub(in crate::campaign) struct Probes;
+pub(in crate::campaign) struct Probes {
+    pub(in crate::campaign) share: f64,
+}
 
 impl ScriptSource for Probes {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
@@ -82,8 +84,8 @@ impl ScriptSource for Probes {
         }
     }
 
-    fn needs_probes(&self) -> bool {
-        true
+    fn probing_share(&self) -> Option<f64> {
+        Some(self.share)
     }
 }
 

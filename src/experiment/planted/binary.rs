@@ -24,7 +24,7 @@ impl Binary {
         let bytes = fs::read(path).with_context(|| format!("cannot read {}", path.display()))?;
         let file = object::File::parse(&*bytes).ok().filter(|file| file.architecture() == Architecture::X86_64);
         let file =
-            file.with_context(|| format!("{} is no x86-64 executable, so it cannot be planted", path.display()))?;
+            file.with_context(|| format!("{} is not an x86-64 executable, so it cannot be planted", path.display()))?;
         let mut offsets = Vec::new();
         for plant in plants {
             // A name with a dot is a part or a copy that the compiler made, which is called in another way.

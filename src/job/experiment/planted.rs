@@ -22,6 +22,7 @@ use crate::job::input::read_script;
 use crate::job::instances::{instances_in, scripts_at};
 use crate::job::place::remove_folder;
 use crate::job::solvers::provided;
+use crate::job::thread_pool;
 use crate::oracle::OracleError;
 use crate::random::rng_for;
 use crate::record::{RunDirectory, names, read_json, write_atomically};
@@ -62,7 +63,7 @@ pub(crate) fn run(
     arms.retain(|arm| !experiment.root.join(&arm.name).join(ENDED).is_file());
     // All copies come first: the kernel does not start a file that a child of ours has inherited open for writing.
     arms.iter().try_for_each(|arm| experiment.plant(arm))?;
-    let pool = rayon::ThreadPoolBuilder::new().num_threads(jobs).build().context("cannot start threads")?;
+    let pool = thread_pool(jobs)?;
     pool.install(|| {
         arms.iter().par_bridge().try_for_each(|arm| experiment.check(arm).and_then(|()| experiment.fuzz(arm)))
     })?;

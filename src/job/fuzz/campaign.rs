@@ -16,6 +16,7 @@ use crate::generator::stringfuzz::Stringbreak;
 use crate::generator::{Generator, Grammar, graded, grammar, is_about_strings};
 use crate::job::known::add_known;
 use crate::job::recorded::{load_theories, recorded};
+use crate::job::thread_pool;
 use crate::record::format::{Aftermath, LineTable};
 use crate::record::{
     Journal, OBSERVATION_LOG, ObservationLog, RecordError, Recorder, RunDirectory, TOLD, names, read_lines,
@@ -86,7 +87,7 @@ impl Ground<'_> {
         let swarm =
             self.config.variant.uses_swarm().then(|| swarm(&self.config.generator, &fragment, self.config.seed));
         let fresh: &dyn Generator = swarm.as_deref().unwrap_or(grammar.as_ref());
-        let pool = rayon::ThreadPoolBuilder::new().num_threads(self.jobs).build().context("cannot start threads")?;
+        let pool = thread_pool(self.jobs)?;
         let Config { target, reference, seed, .. } = self.config;
         let variant = self.screening.variant_name(self.config);
         self.console.title(&format!("{target} against {reference}, {variant}, seed {seed}"));
@@ -122,6 +123,7 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     // Whatever the user got wrong must not leave a folder in the way of the next try, so that it is made last.
     RunDirectory::check_free(out)?;
     let has_ladder = screening.has_ladder(&config)?;
+    let (variant, objectives) = (screening.variant(&config)?, screening.objectives.clone());
     let roles = Roles::find(&config, &screening.further_references, profiles, interrupt)?;
     warn_of_inherited_limits(&config, console);
     roles.pin(&mut config);
@@ -139,8 +141,6 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
         None => Vec::new(),
     };
     let (notes, lines, environment) = (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));
-    let counts_work = [&roles.target, &roles.reference].iter().all(|it| it.statistics_question().is_some());
-    let (variant, objectives) = (screening.variant(&config, counts_work)?, screening.objectives.clone());
     let further_references = roles.further_names(&screening.further_references);
     let bench = Bench::new(roles, &config, jobs)?;
     let mut store = Store::new(out, bench.session.setting());
@@ -221,7 +221,7 @@ pub(crate) fn resume(
     let (lines, seeds) = (read_lines(root)?, seeds::parse_recorded(&read_seeds(root)?)?);
     anyhow::ensure!(
         roles.lines().has_same_lines(&lines),
-        "the instrumented solver is another build than the one that the run began with: it has other lines; build the same \
+        "the instrumented solver is not the build that the run began with: its lines differ; build the same \
          sources with the same compiler, or begin a new run"
     );
     Journal::open(&directory)?;

@@ -19,7 +19,7 @@ pub(crate) struct ScreeningAsked {
     /// Whether the other variants use the ladder too.
     pub(crate) ladder_for_all: bool,
     pub(crate) variant: Option<&'static Named>,
-    /// Whether the user named no variant, so that the run chooses one for its solvers.
+    /// Whether the user named no variant, so that the run may choose one.
     pub(crate) chooses_variant: bool,
     pub(crate) objectives: Vec<Objective>,
 }
@@ -57,13 +57,14 @@ impl ScreeningAsked {
         Ok(has_ladder)
     }
 
-    /// The variant of a new run, if the released type cannot name it. `counts_work` says whether both solvers do.
+    /// The variant of a new run, if the released type cannot name it. `diverse` ignores objectives, so added ones make `work`
+    /// the default.
     ///
     /// # Errors
     /// Added objectives that the search would ignore.
-    pub(super) fn variant(&self, config: &Config, counts_work: bool) -> anyhow::Result<Option<&'static Named>> {
+    pub(super) fn variant(&self, config: &Config) -> anyhow::Result<Option<&'static Named>> {
         let breeds = self.ladder && !graded::is_scheduled(&config.generator);
-        let prefers_work = self.chooses_variant && breeds && (counts_work || !self.objectives.is_empty());
+        let prefers_work = self.chooses_variant && breeds && !self.objectives.is_empty();
         let named = self.variant.or(prefers_work.then_some(&WORK));
         ensure!(
             self.objectives.is_empty()

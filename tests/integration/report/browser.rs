@@ -77,6 +77,15 @@ fn a_browser_shows_every_plot_without_an_error_in_both_themes() {
             "tables can be sorted"
         );
     }
+    // Chromium has no window below 500 px, but a frame can be as narrow as a phone.
+    let phone = page.with_file_name("phone.html");
+    let copy = "Object.assign(document.documentElement.dataset, frames[0].document.documentElement.dataset, { width: frames[0].innerWidth })";
+    let name = page.file_name().expect("a name").display();
+    fs::write(&phone, format!("<html><body onload='{copy}'><iframe src='{name}' width=400 height=2000></iframe>"))
+        .expect("a frame");
+    let output = load(&phone, "", 500, &["--allow-file-access-from-files", "--dump-dom"]);
+    let says = |name| attribute(&String::from_utf8_lossy(&output.stdout), name);
+    assert_eq!(["width", "errors", "overflow"].map(says), [400, 0, 0].map(Some));
     let sorted = folder.path().join("report/sorted.html");
     let click = "<script>addEventListener('load', () => { const sort = text => [...document.querySelectorAll('th button')]\
                  .find(button => button.textContent === text).click(); sort('arm'); sort('arm'); });</script></body>";

@@ -2,7 +2,6 @@
 
 use std::path::{Path, PathBuf};
 
-use anyhow::Context;
 use rayon::prelude::*;
 
 use super::{Experiment, RUN, begin};
@@ -12,6 +11,7 @@ use crate::experiment::Discovery;
 use crate::experiment::planted::comparison::{Trials, table};
 use crate::experiment::planted::{Arm, Planted, Scale};
 use crate::job::place::remove_folder;
+use crate::job::thread_pool;
 use crate::record::{read_json, write_atomically};
 use crate::solver::process::Interrupt;
 
@@ -38,7 +38,7 @@ pub(crate) fn run(
     let pairs = || arms.iter().flat_map(|arm| scale.searches.iter().map(move |search| (arm, search.as_str())));
     let repeats = 0..u64::from(scale.repeats.unwrap_or(1));
     let runs = repeats.clone().flat_map(|repeat| pairs().map(move |pair| (pair, repeat)));
-    let pool = rayon::ThreadPoolBuilder::new().num_threads(jobs).build().context("cannot start threads")?;
+    let pool = thread_pool(jobs)?;
     pool.install(|| runs.par_bridge().try_for_each(|(pair, repeat)| experiment.found(pair, repeat).map(drop)))?;
     let mut all = Vec::new();
     for (arm, search) in pairs() {

@@ -1,0 +1,152 @@
+//! The manual: every command parses, every script is well-sorted, and every link leads somewhere.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use mulstringfuzz::args::CommandLine;
+use mulstringfuzz::{ParseOptions, parse};
+use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
+
+const PROGRAM: &str = "mulstringfuzz";
+
+#[derive(Default)]
+struct Page {
+    path: PathBuf,
+    /// The language and the text of each fenced block.
+    blocks: Vec<(String, String)>,
+    links: Vec<String>,
+    anchors: BTreeSet<String>,
+}
+
+fn root() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+}
+
+/// The anchor that GitHub gives a heading.
+fn anchor(heading: &str) -> String {
+    heading
+        .to_lowercase()
+        .chars()
+        .filter(|c| c.is_alphanumeric() || " -_".contains(*c))
+        .collect::<String>()
+        .replace(' ', "-")
+}
+
+fn read(path: &Path) -> Page {
+    let markdown = fs::read_to_string(path).expect("a page");
+    let (mut page, mut text, mut language) = (Page { path: path.to_owned(), ..Page::default() }, String::new(), None);
+    for event in Parser::new_ext(&markdown, Options::ENABLE_TABLES) {
+        match event {
+            Event::Start(Tag::Heading { .. }) => text.clear(),
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(name))) => (text, language) = (String::new(), Some(name)),
+            Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
+                page.links.push(dest_url.to_string())
+            }
+            Event::Text(part) | Event::Code(part) => text.push_str(&part),
+            Event::End(TagEnd::Heading(_)) => drop(page.anchors.insert(anchor(&text))),
+            Event::End(TagEnd::CodeBlock) => {
+                page.blocks.extend(language.take().map(|it| (it.to_string(), text.clone())))
+            }
+            _ => {}
+        }
+    }
+    page
+}
+
+fn entries(folder: &str) -> impl Iterator<Item = PathBuf> {
+    fs::read_dir(root().join(folder)).expect("a folder").map(|entry| entry.expect("an entry").path())
+}
+
+fn pages() -> Vec<Page> {
+    let results = entries("results").map(|folder| folder.join("README.md"));
+    let all = ["", "docs", "results", "gcov-tools"].into_iter().flat_map(entries).chain(results);
+    all.filter(|path| path.is_file() && path.extension().is_some_and(|it| it == "md")).map(|path| read(&path)).collect()
+}
+
+/// The blocks in a language, each with its page's path.
+fn blocks(language: &str) -> Vec<(PathBuf, String)> {
+    let of = |page: Page| page.blocks.into_iter().map(move |(name, text)| (page.path.clone(), name, text));
+    pages().into_iter().flat_map(of).filter(|it| it.1 == language).map(|(path, _, text)| (path, text)).collect()
+}
+
+/// The arguments of each call of our program in a block. A substitution stands as one word.
+fn calls(block: &str) -> Vec<Vec<String>> {
+    let mut calls = Vec::new();
+    for line in block.replace("\\\n", " ").lines() {
+        let words = shlex::split(line).unwrap_or_else(|| panic!("unbalanced quotes: {line}"));
+        let ends = |word: &String| ["|", "||", "&&", ";", ">", ">>", "<", "2>", "&"].contains(&word.as_str());
+        for command in words.split(ends) {
+            calls.extend(command.iter().position(|word| word == PROGRAM).map(|first| command[first..].to_vec()));
+        }
+    }
+    calls
+}
+
+#[test]
+fn every_command_of_the_manual_parses() {
+    let (mut wrong, mut count) = (Vec::new(), 0);
+    for (page, block) in blocks("sh") {
+        let checked = Command::new("bash").args(["-n", "-c", &block]).output().expect("bash");
+        if !checked.status.success() {
+            wrong.push(format!("{}: {}", page.display(), String::from_utf8_lossy(&checked.stderr)));
+        }
+        for call in calls(&block) {
+            count += 1;
+            let error = CommandLine::command().try_get_matches_from(&call).err().filter(clap::Error::use_stderr);
+            wrong.extend(error.map(|error| format!("{}: {}: {error}", page.display(), call.join(" "))));
+        }
+        let scripts = block.split_whitespace().filter(|word| word.starts_with("scripts/") || word.starts_with(".ci/"));
+        wrong.extend(scripts.filter(|it| !root().join(it).exists()).map(|it| format!("{}: no {it}", page.display())));
+    }
+    assert!(wrong.is_empty() && count > 50, "{count} commands: {wrong:#?}");
+}
+
+#[test]
+fn every_script_of_the_manual_is_read() {
+    let scripts = blocks("smt2");
+    let error = |(page, text): &(PathBuf, String)| {
+        parse(text, &page.display().to_string(), &ParseOptions::default()).err().map(|error| error.to_string())
+    };
+    let wrong: Vec<String> = scripts.iter().filter_map(error).collect();
+    assert!(wrong.is_empty() && !scripts.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn every_block_names_its_language_and_rust_is_from_an_example() {
+    assert_eq!(blocks(""), []);
+    let examples: Vec<String> = entries("examples").map(|path| fs::read_to_string(path).expect("an example")).collect();
+    let squeezed = |text: &str| text.split_whitespace().collect::<String>();
+    for (page, block) in blocks("rust") {
+        assert!(examples.iter().any(|it| squeezed(it).contains(&squeezed(&block))), "{}: {block}", page.display());
+    }
+}
+
+#[test]
+fn every_link_of_the_manual_leads_somewhere() {
+    let mut wrong = Vec::new();
+    for page in pages() {
+        for link in page.links.iter().filter(|link| !link.contains("://")) {
+            let (file, heading) = link.split_once('#').map_or((link.as_str(), None), |(file, it)| (file, Some(it)));
+            let target = if file.is_empty() { page.path.clone() } else { page.path.with_file_name(file) };
+            if !target.exists() || heading.is_some_and(|it| !read(&target).anchors.contains(it)) {
+                wrong.push(format!("{}: {link}", page.path.display()));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn the_indexes_list_every_page_and_every_result() {
+    for (index, folder, prefix) in [("README.md", "docs", "docs/"), ("results/README.md", "results", "")] {
+        let links = read(&root().join(index)).links;
+        let is_listed =
+            |path: &PathBuf| path.is_dir() || (folder == "docs" && path.extension().is_some_and(|it| it == "md"));
+        for path in entries(folder).filter(is_listed) {
+            let name = format!("{prefix}{}", path.file_name().expect("a name").display());
+            assert!(links.iter().any(|link| link.starts_with(&name)), "{index} does not link to {name}");
+        }
+    }
+}

@@ -1,0 +1,66 @@
+//! The names at the crate's root, on real solvers.
+
+use std::num::NonZeroUsize;
+use std::sync::atomic::{AtomicU32, Ordering};
+use std::time::Duration;
+
+use mulstringfuzz::{Fuzzer, Interrupt, ParseOptions, Reducer, Sample, Script, Triager, parse};
+
+use crate::support::folder::{Folder, has};
+
+/// cvc5 1.4.2 loops on the first assertion.
+const SLOW: &str = r#"(declare-const x String) (declare-const y String)
+    (assert (= (str.to_int (str.++ x x)) 1)) (assert (str.prefixof "a" y)) (check-sat)"#;
+
+fn script() -> Script {
+    parse(SLOW, "slow", &ParseOptions::default()).expect("a script")
+}
+
+#[test]
+fn a_reduction_keeps_a_closures_property_and_returns_its_error() {
+    let has_prefix = |it: &Script| Ok(it.operator_counts().contains_key("str.prefixof"));
+    let reduced = Reducer::new().run(&script(), has_prefix).expect("a reduction");
+    assert_eq!(reduced.operator_counts().into_keys().collect::<Vec<_>>(), ["str.prefixof"]);
+
+    let calls = AtomicU32::new(0);
+    let fails_later = |_: &Script| {
+        anyhow::ensure!(calls.fetch_add(1, Ordering::Relaxed) < 1, "the disk is full");
+        Ok(true)
+    };
+    has(&Reducer::new().run(&script(), fails_later).expect_err("an error").to_string(), &["the disk is full"]);
+    has(&Reducer::new().run(&script(), |_| Ok(false)).expect_err("an error").to_string(), &["not have the property"]);
+}
+
+#[test]
+fn a_triage_returns_each_cause_with_its_script_and_report() {
+    let folder = Folder::new(SLOW, &["z3@5.4.2", "cvc5@1.4.2"]);
+    let triager = Triager::new("cvc5@1.4.2", "z3@5.4.2").solver_budget(Duration::from_secs(12));
+    let defects = triager.run([folder.path("a.smt2")], folder.path("out")).expect("a triage");
+    assert_eq!(defects.iter().map(|it| (it.number, it.cause.as_str())).collect::<Vec<_>>(), [(1, "`str.to_int`")]);
+    assert!(defects[0].report.is_file() && defects[0].script.assertions().count() == 1);
+}
+
+#[test]
+fn an_added_objective_is_asked_and_a_run_goes_on_only_with_it() {
+    static ASKED: AtomicU32 = AtomicU32::new(0);
+    fn counted(sample: &Sample<'_>) -> f64 {
+        ASKED.fetch_add(1, Ordering::Relaxed);
+        sample.measured.complexity
+    }
+    let folder = Folder::new("", &["z3@5.4.2"]);
+    folder.link("same", "z3@5.4.2");
+    let plain = Fuzzer::new(&folder.path("same").to_string_lossy(), "z3@5.4.2").generations(1).jobs(NonZeroUsize::MIN);
+    let (fuzzer, run) = (plain.clone().objective("large", counted), folder.path("run"));
+
+    let outcome = fuzzer.run(&run).expect("a run");
+    assert_eq!((outcome.summary.variant.as_str(), outcome.summary.generations), ("work", 1));
+    assert!(ASKED.load(Ordering::Relaxed) >= 40);
+
+    has(&plain.resume(&run).expect_err("a refusal").to_string(), &["\"large\""]);
+    has(&folder.ends(2, "fuzz --resume run"), &["\"large\""]);
+    assert_eq!(fuzzer.clone().generations(2).resume(&run).expect("it goes on").summary.generations, 2);
+
+    let refused = fuzzer.variant("diverse").interrupt(&Interrupt::new()).run(folder.path("other"));
+    has(&refused.expect_err("a refusal").to_string(), &["does not breed by objectives"]);
+    assert!(!folder.path("other").exists());
+}
