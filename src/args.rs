@@ -46,7 +46,7 @@ pub enum Verb {
     Setup(cmd::setup::SetupArgs),
     /// List the known solvers and check that they work
     Solvers(cmd::solvers::SolversArgs),
-    /// Find scripts that are slow for the target, quick for the reference
+    /// Find scripts that are slow for the target but not the reference
     Fuzz(cmd::fuzz::FuzzArgs),
     /// Find wrong answers, invalid models and crashes
     Hunt(cmd::hunt::HuntArgs),

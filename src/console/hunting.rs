@@ -143,7 +143,7 @@ mod tests {
         asked       12345/1000000 instances (49.6/s), round 2, seed 4000/100000
         findings    1 refutation-unsoundness, 2 crash (12 times)
         solvers     z3@5.4.1: 3 timeouts and 1 refusal
-        now         asking
+        now         running solvers
         ");
         let small = HuntStatus {
             most_instances: None,

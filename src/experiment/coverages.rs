@@ -206,7 +206,7 @@ mod tests {
             assert!(SPEC.contains(from), "{from}");
             read(&SPEC.replacen(from, to, 1)).unwrap_err().to_string()
         };
-        assert!(complaint("solver = 'z3str3-gcov@4.8.10'\n", "").contains("needs a `solver`"));
+        assert!(complaint("solver = 'z3str3-gcov@4.8.10'\n", "").contains("needs an instrumented `solver`"));
         assert!(complaint("seeds = ['seed.smt2']\n", "").contains("needs `seeds`"));
         assert!(complaint("'seed.smt2'", "'none.smt2'").contains("there is no seed"));
         assert!(complaint("mutants = 3", "mutants = 0").contains("`mutants` must be 1 or more"));

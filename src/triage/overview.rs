@@ -322,7 +322,7 @@ mod tests {
 
         002 is probably the same as 001 (the same operators: `str.substr`).
 
-        1 defect is as an earlier triage left it.
+        1 defect is unchanged from an earlier triage.
 
         Not listed above:
 

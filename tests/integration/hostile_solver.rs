@@ -518,7 +518,8 @@ fn a_matrix_of_a_hostile_solver_has_the_right_verdicts_and_leaves_nothing() {
     fs::write(folder.path().join("own.toml"), solver_that(folder.path(), "mine", &does)).expect("a file");
     let output = std::process::Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"))
         .current_dir(folder.path())
-        .args(["matrix", "--profiles", "own.toml", "--solver", "mine", "--limit", "1s", "--jobs", "2"])
+        // A slow machine needs over a second of CPU time to start more processes than a run may have.
+        .args(["matrix", "--profiles", "own.toml", "--solver", "mine", "--limit", "4s", "--jobs", "2"])
         .args(["--out", "matrix", "scripts"])
         .env("TMPDIR", &scratch)
         .output()

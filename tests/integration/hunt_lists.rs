@@ -51,7 +51,7 @@ fn a_finding_that_is_known_is_counted_and_not_reported() {
     let does = "echo 'ASSERTION VIOLATION in rewriter.cpp'; exit 1";
     let (output, hunt) = hunted(does, "duplicates = [\"rewriter.cpp\"]\n");
     assert_eq!((&hunt["defects"], &hunt["known"]), (&serde_json::json!([]), &serde_json::json!({ "rewriter.cpp": 1 })));
-    assert!(said(&output).contains("1 finding known by \"rewriter.cpp\"\n"), "{}", said(&output));
+    assert!(said(&output).contains("1 finding matched the known text \"rewriter.cpp\"\n"), "{}", said(&output));
 }
 
 #[test]

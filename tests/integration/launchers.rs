@@ -250,5 +250,5 @@ fn a_package_without_a_c_interface_is_said_to_be_one() {
     let setup =
         Setup { profiles: &profiles, cache: &cache, progress: Arc::new(|_| {}), interrupt: &interrupt, jobs: 1 };
     let error = provide(&"cvc5@1.0.7".parse().expect("a name"), &setup).expect_err("no command").to_string();
-    assert!(error.contains("neither the command cvc5 nor the C interface"), "{error}");
+    assert!(error.contains("neither the command cvc5 nor a C interface"), "{error}");
 }

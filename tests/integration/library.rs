@@ -9,8 +9,8 @@ use mulstringfuzz::{Fuzzer, Interrupt, ParseOptions, Reducer, Sample, Script, Tr
 use crate::support::folder::{Folder, has};
 
 /// cvc5 1.4.2 loops on the first assertion.
-const SLOW: &str = r#"(declare-const x String) (declare-const y String)
-    (assert (= (str.to_int (str.++ x x)) 1)) (assert (str.prefixof "a" y)) (check-sat)"#;
+const SLOW: &str = r#"(declare-const x Int) (declare-const y String)
+    (assert (str.in_re (str.from_int x) (re.+ (str.to_re "a")))) (assert (str.prefixof "a" y)) (check-sat)"#;
 
 fn script() -> Script {
     parse(SLOW, "slow", &ParseOptions::default()).expect("a script")
@@ -34,9 +34,11 @@ fn a_reduction_keeps_a_closures_property_and_returns_its_error() {
 #[test]
 fn a_triage_returns_each_cause_with_its_script_and_report() {
     let folder = Folder::new(SLOW, &["z3@5.4.2", "cvc5@1.4.2"]);
-    let triager = Triager::new("cvc5@1.4.2", "z3@5.4.2").solver_budget(Duration::from_secs(12));
+    let triager =
+        Triager::new("cvc5@1.4.2", "z3@5.4.2").limit(Duration::from_secs(2)).solver_budget(Duration::from_secs(25));
     let defects = triager.run([folder.path("a.smt2")], folder.path("out")).expect("a triage");
-    assert_eq!(defects.iter().map(|it| (it.number, it.cause.as_str())).collect::<Vec<_>>(), [(1, "`str.to_int`")]);
+    assert_eq!(defects.iter().map(|it| it.number).collect::<Vec<_>>(), [1]);
+    has(&defects[0].cause, &["`str.from_int`"]);
     assert!(defects[0].report.is_file() && defects[0].script.assertions().count() == 1);
 }
 

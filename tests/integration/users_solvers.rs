@@ -65,7 +65,8 @@ fn an_unsat_of_an_older_z3_alone_confirms_a_regression_of_a_users_build() {
     let script = "(declare-const x (_ BitVec 27))(declare-const n (_ BitVec 27))(assert (not (= x (ext_rotate_left (ext_rotate_right x n) n))))(check-sat)";
     let folder = Folder::new(script, &["z3@4.15.0"]);
     folder.link("mine", "z3@4.15.1");
-    let said = folder.run("triage a.smt2 --limit 2s --confirm-limit 2s --budget 8s --no-explain --out t --target ./mine --reference z3@4.15.0");
+    // The reference has a tenth of the limit, and takes 0.2 s on a slow machine.
+    let said = folder.run("triage a.smt2 --limit 5s --confirm-limit 5s --budget 20s --no-explain --out t --target ./mine --reference z3@4.15.0");
     has(&said, &["--solver z3@4.15.0 --solver /"]);
     has(&folder.read("t/issue.md"), &["| 001 | yes |", "regression? Yes. Last working version: 4.15.0", "unverified"]);
     has(&folder.read("t/triage.json"), &["\"answer_verified\": false"]);

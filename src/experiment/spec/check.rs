@@ -147,7 +147,7 @@ mod tests {
         assert!(complaint(&SPEC.replace("repeats = 2", "repeat = 2")).contains("line 7, column 1"));
         assert!(complaint(&SPEC.replace("baseline = 'a'\n", "")).contains("campaigns need a `baseline`"));
         assert!(complaint(&SPEC.replace("measure-limit = '2s'\n", "")).contains("a `measure-limit` above 0"));
-        assert!(complaint(&SPEC.replace("'results'", "'sizes'")).contains("the table `sizes` is of hunts"));
+        assert!(complaint(&SPEC.replace("'results'", "'sizes'")).contains("the table `sizes` is for hunts"));
         let alone = SPEC.replace("name = 'b'", "name = 'b'\ntriage = { budget = '1s' }");
         assert!(read(&alone).unwrap().plan("small").unwrap_err().to_string().contains("only the scale can enable"));
         let short = SPEC.replace("repeats = 2", "repeats = 2\ntriage = { total = '10s' }");

@@ -44,8 +44,8 @@ fn the_place_of_the_time_is_told_in_three_tables() {
     insta::assert_snapshot!(where_time_goes(&WhereTime::Counted(hot(fast))), @r#"
 ## Where the time goes
 
-z3str3-gcov@4.8.10, 5 s of CPU time each: 9,000,000 line executions in 5.01 s; the fast relative, 1,000 line executions in 0.05 s.
-Counts are exact, callees apart; ranked by growth, the count minus that of the fast relative. 50 % of all growth is in generic code, listed last: what stands in a `util` folder, or also runs with nothing asserted.
+z3str3-gcov@4.8.10, 5 s of CPU time each: 9,000,000 line executions in 5.01 s; the fast script, 1,000 line executions in 0.05 s.
+Counts are exact and exclude callees. They are ranked by growth: the count minus that of the fast script. 50 % of all growth is in generic code, listed last: code in a `util` folder, or code that also runs without assertions.
 
 | Function | defined at | slow | fast | ratio | of growth |
 | --- | --- | ---: | ---: | ---: | ---: |
@@ -100,7 +100,7 @@ fn growth_is_told_by_a_law_and_a_table() {
     insta::assert_snapshot!(how_it_grows(&growth), @r#"
 ## How it grows
 
-z3str3@4.8.10 and cvc4@1.6 on scaled copies of the instance, 5 s of CPU time each; > marks lower bounds. With nothing asserted z3str3@4.8.10 takes 0.020 s, which laws leave out.
+z3str3@4.8.10 and cvc4@1.6 on scaled copies of the instance, 5 s of CPU time each; > marks lower bounds. Without assertions, z3str3@4.8.10 takes 0.020 s, which is subtracted before fitting.
 
 ### By characters of string literals
 
@@ -115,7 +115,7 @@ The budget ended before larger sizes could be measured.
 
 ### By characters of string literals
 
-**Too few points** for a law: 1 of the four sizes that it takes have an answer that took 0.05 s or more of work.
+**Too few points** for a law: a fit needs four sizes that are answered after at least 0.05 s of work; found 1.
 
 | characters of string literals | factor | target | seconds | reference | seconds |
 | ---: | ---: | --- | ---: | --- | ---: |

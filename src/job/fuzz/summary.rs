@@ -253,11 +253,11 @@ mod tests {
         63 evaluations in 1 generation after generation 0, 62.6 per minute; stopped after 60 s: budget
         1 defect confirmed, 7 more candidates, 0 refuted
         triage: see runs/first/triage/triage.md
-        hunt: 2 wrong answers, models or crashes, 1 other finding, 5 more probably the same as one of these, 4 suspects not judged, see runs/first/hunt
+        hunt: 2 wrong answers, models or crashes, 1 other finding, 5 more probably the same as one of these, 4 potential soundness bugs not checked, see runs/first/hunt
         result set of 40: mean t-score 1.500, 1 timeout, mean complexity 12.0
         the target refuses 2 of 63 scripts
-        warning: somebody killed the target on 3 of 63 scripts, which say nothing then
-        1 internal error of mulstringfuzz itself, please report: runs/first/internal-errors
+        warning: the target was killed from outside on 3 of 63 scripts, so these have no result
+        1 internal error in mulstringfuzz, please report: runs/first/internal-errors
         solvers took 96.1 % of the CPU time
         results: runs/first; to view them: mulstringfuzz report runs/first
         ");
@@ -280,7 +280,7 @@ mod tests {
         1 defect confirmed, 7 more candidates, 0 refuted
         result set of 40: mean t-score 1.500, 1 timeout, mean complexity 12.0
         the target refuses 3 of 63 scripts
-        warning: somebody killed the target on 3 of 63 scripts, which say nothing then
+        warning: the target was killed from outside on 3 of 63 scripts, so these have no result
         solvers took 96.1 % of the CPU time
         results: runs/first; to view them: mulstringfuzz report runs/first
         interrupted; resume with: mulstringfuzz fuzz --resume runs/first
