@@ -125,6 +125,8 @@ impl RunDirectory {
         Self::check_free(root)?;
         std::fs::create_dir_all(root).map_err(RecordError::write(root))?;
         let directory = Self::locked(root)?;
+        // Another process may have recorded a whole run while this one waited for the lock.
+        Self::check_free(root)?;
         version::stamp(root)?;
         for folder in FOLDERS {
             let folder = root.join(folder);
