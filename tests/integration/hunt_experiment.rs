@@ -201,7 +201,9 @@ fn a_reducer_that_is_not_there_is_named_and_stops_no_other_arm() {
     assert_eq!(output.status.code(), Some(2), "{said}");
     assert!(said.contains("1 of 4 runs failed, other/replaced/001 first"), "{said}");
     assert!(
-        said.contains("no program named ddsmt on the PATH, which `minimise-with` needs: `pip install ddsmt`"),
+        said.contains(
+            "no program named ddsmt on the PATH, which `minimise-with` needs: install it with `pip install ddsmt`"
+        ),
         "{said}"
     );
     assert_eq!(experiment.phase("reduction/replaced/001"), "finished");

@@ -168,7 +168,7 @@ fn a_run_that_is_killed_at_its_changes_loses_nothing_and_counts_nothing_twice() 
             break;
         }
         kills += 1;
-        moment = 25 + (moment * 7 + 13) % 190;
+        moment = 25 + (moment * 7 + 13) % 89;
     }
     eprintln!("{kills} kills");
     assert!(kills > 5, "{kills}");

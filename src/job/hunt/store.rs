@@ -160,7 +160,7 @@ impl<'a> Store<'a> {
             match Shown::asked(found, script, self.judge(), &mut small.seconds) {
                 Ok(Some(shown)) => return Ok(shown),
                 Ok(None) => {
-                    small.note = Some("not reduced: the reduced script did not reproduce the finding".to_owned())
+                    small.note = Some("not reduced: the reduced script did not reproduce the finding".to_owned());
                 }
                 Err(OracleError::Interrupted) => break,
                 Err(error) => return Err(error.into()),
