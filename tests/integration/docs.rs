@@ -42,12 +42,12 @@ fn read(path: &Path) -> Page {
             Event::Start(Tag::Heading { .. }) => text.clear(),
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(name))) => (text, language) = (String::new(), Some(name)),
             Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
-                page.links.push(dest_url.to_string())
+                page.links.push(dest_url.to_string());
             }
             Event::Text(part) | Event::Code(part) => text.push_str(&part),
             Event::End(TagEnd::Heading(_)) => drop(page.anchors.insert(anchor(&text))),
             Event::End(TagEnd::CodeBlock) => {
-                page.blocks.extend(language.take().map(|it| (it.to_string(), text.clone())))
+                page.blocks.extend(language.take().map(|it| (it.to_string(), text.clone())));
             }
             _ => {}
         }
