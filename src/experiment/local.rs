@@ -157,6 +157,10 @@ impl Local {
                 locked(queue).push_back((index, in_use_since.or_else(|| Some(Instant::now()))));
                 continue;
             }
+            if folder.state(&task).is_ok_and(|state| state.phase == Phase::Finished) {
+                // The other has even finished by now.
+                continue;
+            }
             let code = match run.exit {
                 Exit::Code(code) => Some(code),
                 Exit::Signal(_) => None,

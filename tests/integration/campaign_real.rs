@@ -176,8 +176,9 @@ fn what_a_run_confirms_is_reduced_and_explained_after_it() {
     ] {
         fs::write(seeds.join(format!("{name}.smt2")), format!("{declared}{assertion}\n(check-sat)\n")).expect("a file");
     }
-    let solvers = ["fuzz", "--variant", "only-time", "--instrumented", "none", "--limit", "400ms"];
-    let size = ["--confirm-limit", "400ms", "--pop", "4", "--generations", "1", "--quiet"];
+    // The reference has a tenth of the limit, and CVC4 takes 30 ms to start on a slow machine.
+    let solvers = ["fuzz", "--variant", "only-time", "--instrumented", "none", "--limit", "1s"];
+    let size = ["--confirm-limit", "1s", "--pop", "4", "--generations", "1", "--quiet"];
     succeeds(program().args(solvers).args(size).args(["--seeds", text(&seeds), "--out", text(&run)]));
     assert!(summary(&run)["distinct_defects"].as_u64() == Some(1), "{}", summary(&run));
     let list = fs::read_to_string(run.join("triage/triage.md")).expect("the list of defects");
@@ -195,7 +196,7 @@ fn what_a_run_confirms_is_reduced_and_explained_after_it() {
 
     // A triage without a budget has all that the run found out, under the same number.
     let other = folder.path().join("other");
-    let hasty = ["triage", text(&run), "--out", text(&other), "--limit", "400ms", "--budget", "0s"];
+    let hasty = ["triage", text(&run), "--out", text(&other), "--limit", "1s", "--budget", "0s"];
     succeeds(program().args(hasty));
     let list = fs::read_to_string(other.join("triage.md")).expect("the list of defects");
     assert!(list.starts_with("# 1 distinct defect in") && list.contains("| 001 |"), "{list}");
