@@ -170,6 +170,8 @@ fn versions_are_compared_and_findings_become_few_defects() {
     write(&raw, "one.smt2", &slow("kL?]q7mm4x", "(assert (> n 3))"));
     write(&raw, "two.smt2", &slow("zz9:plural", "(assert (not (= s \"abc\")))"));
     write(&raw, "quick.smt2", &script("(assert (< (str.to.int t) (str.to.int s)))"));
+    // With less, a slow machine reduces to a script that both solvers answer in 0.7 s.
+    let limit = Duration::from_millis(1500);
     let out = folder.path().join("triage");
     let args = TriageArgs {
         inputs: vec![raw.clone()],
@@ -178,8 +180,8 @@ fn versions_are_compared_and_findings_become_few_defects() {
         reference: None,
         seed: None,
         also: vec!["z3@5.4.1".parse().expect("a solver")],
-        limit: Some(LIMIT),
-        confirm_limit: Some(LIMIT),
+        limit: Some(limit),
+        confirm_limit: Some(limit),
         budget: None,
         known: Vec::new(),
         no_explain: true,
@@ -215,8 +217,7 @@ fn versions_are_compared_and_findings_become_few_defects() {
         defects: vec![out.clone(), raw.join("quick.smt2")],
         solvers: ["z3str3@4.8.10", "z3@5.4.1"].map(|name| name.parse().expect("a solver")).to_vec(),
         answers: false,
-        // Z3 5.4.1 must answer on a slow machine too.
-        limit: 8 * LIMIT,
+        limit,
         jobs: NonZeroUsize::MIN,
         out: Some(folder.path().join("matrix")),
         profiles: None,
