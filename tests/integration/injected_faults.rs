@@ -128,7 +128,8 @@ fn begun_or_resumed(folder: &Path) -> String {
     if folder.join("run").join(names::CONFIG).exists() {
         "fuzz --resume run --profiles own.toml --jobs 1 --quiet".to_owned()
     } else {
-        format!("{SEARCH} --out run")
+        // These runs need a candidate, so the reference's three processes must fit into a tenth of the limit on any machine.
+        format!("{} --out run", SEARCH.replace("50ms", "200ms").replace("60ms", "220ms"))
     }
 }
 
