@@ -11,7 +11,3 @@ pub use fuzzer::{Fuzzer, Outcome};
 pub use reducer::Reducer;
 pub use solving::{find_solver, solve};
 pub use triager::Triager;
-
-fn all_cores() -> std::num::NonZeroUsize {
-    std::thread::available_parallelism().unwrap_or(std::num::NonZeroUsize::MIN)
-}

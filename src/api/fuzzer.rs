@@ -47,7 +47,7 @@ impl Fuzzer {
             variant: None,
             objectives: Vec::new(),
             known: Vec::new(),
-            jobs: super::all_cores(),
+            jobs: crate::solver::cores(),
             interrupt: Interrupt::new(),
         }
     }

@@ -1,6 +1,5 @@
 //! Solvers that a job needs: got and built where they are not there, with the progress on standard error.
 
-use std::num::NonZeroUsize;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -66,7 +65,7 @@ pub(crate) fn provided(spec: &SolverSpec, profiles: &Profiles, interrupt: &Inter
         return Ok(solver);
     }
     let display = SetupStatus::new(spec);
-    let jobs = std::thread::available_parallelism().map_or(1, NonZeroUsize::get);
+    let jobs = crate::solver::cores().get();
     let setup = Setup { profiles, cache: &cache, progress: display.progress(), interrupt, jobs };
     let solver = provide_newest(spec, &setup)?;
     display.done("ready");

@@ -76,8 +76,7 @@ impl Sampler {
                 root
             } else {
                 let other = variables.fresh(&mut script.terms, sort);
-                let (equals, result) = table().resolve("=", &[], &[sort, sort]).ok()?;
-                script.terms.apply(equals, &[stand_in, other], result)
+                script.terms.applied("=", &[stand_in, other])?
             };
             vec![script.terms.substitute(root, |_, term| (term == stand_in).then_some(instance))]
         };

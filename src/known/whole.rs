@@ -6,8 +6,6 @@ use super::asserted::conjuncts;
 use super::pattern::{Pattern, Place};
 use super::text::read;
 use crate::smtlib::script::Script;
-use crate::smtlib::signature::table;
-use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{Head, Terms};
 
@@ -16,12 +14,7 @@ use crate::smtlib::term::{Head, Terms};
 pub(crate) fn of_whole(script: &Script, name: &str) -> Option<Pattern> {
     let mut script = script.clone();
     let parts = conjuncts(&script);
-    let root = if let [only] = parts[..] {
-        only
-    } else {
-        let (and, sort) = table().resolve("and", &[], &vec![Sort::BOOL; parts.len()]).ok()?;
-        script.terms.apply(and, &parts, sort)
-    };
+    let root = if let [only] = parts[..] { only } else { script.terms.applied("and", &parts)? };
     let (mut terms, mut places, mut seen) = (Terms::new(), Vec::new(), FxHashSet::default());
     let root = terms.rebuild(&script.terms, root, &mut |terms, term| {
         let Head::Constant(variable) = script.terms.head(term) else { return None };

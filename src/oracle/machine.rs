@@ -20,7 +20,7 @@ impl Machine {
     pub fn this() -> Machine {
         Machine {
             processor: field_of("/proc/cpuinfo", "model name", ':').unwrap_or_else(unknown),
-            cores: std::thread::available_parallelism().map_or(1, usize::from),
+            cores: crate::solver::cores().get(),
             system: system(),
         }
     }

@@ -6,7 +6,7 @@ use hashbrown::HashTable;
 use rustc_hash::FxHasher;
 use std::hash::{Hash, Hasher};
 
-use super::signature::Op;
+use super::signature::{Op, table};
 use super::sort::Sort;
 use super::symbol::Symbol;
 use super::variable_set::{VariableSet, VariableSets};
@@ -248,6 +248,13 @@ impl Terms {
     /// An operator applied to arguments (none for `true` or `re.allchar`), without indices.
     pub fn apply(&mut self, op: Op, arguments: &[TermId], sort: Sort) -> TermId {
         self.apply_indexed(op, &[], arguments, sort)
+    }
+
+    /// The application of the operator of this name, if one takes these arguments.
+    pub(crate) fn applied(&mut self, name: &str, arguments: &[TermId]) -> Option<TermId> {
+        let sorts: Vec<Sort> = arguments.iter().map(|&argument| self.sort(argument)).collect();
+        let (op, sort) = table().resolve(name, &[], &sorts).ok()?;
+        Some(self.apply(op, arguments, sort))
     }
 
     /// An indexed operator applied to arguments: `((_ re.loop 1 3) r)`.

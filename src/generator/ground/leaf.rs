@@ -12,7 +12,6 @@ use rand::Rng;
 use crate::random::{FuzzRng, below, between, chance, pick};
 use crate::semantics::value::{Array, BitVector, Value};
 use crate::smtlib::literal::LARGEST_CODE_POINT;
-use crate::smtlib::signature::table;
 use crate::smtlib::sort::Sort;
 use crate::smtlib::term::{TermId, Terms};
 
@@ -52,11 +51,7 @@ pub(super) fn term(sort: Sort, terms: &mut Terms, rng: &mut FuzzRng) -> Option<T
     if sort != Sort::REGLAN {
         return Some(value(sort, rng)?.term(terms));
     }
-    let apply = |name: &str, arguments: &[TermId], terms: &mut Terms| {
-        let sorts: Vec<Sort> = arguments.iter().map(|&each| terms.sort(each)).collect();
-        let (op, sort) = table().resolve(name, &[], &sorts).ok()?;
-        Some(terms.apply(op, arguments, sort))
-    };
+    let apply = |name: &str, arguments: &[TermId], terms: &mut Terms| terms.applied(name, arguments);
     match below(rng, 8) {
         0 => apply("re.none", &[], terms),
         1 => apply("re.all", &[], terms),
@@ -76,8 +71,7 @@ pub(super) fn character_range(terms: &mut Terms, rng: &mut FuzzRng) -> Option<Te
         bounds.sort_unstable();
     }
     let bounds = bounds.map(|bound| terms.string(&[bound]));
-    let (op, sort) = table().resolve("re.range", &[], &[Sort::STRING, Sort::STRING]).ok()?;
-    Some(terms.apply(op, &bounds, sort))
+    terms.applied("re.range", &bounds)
 }
 
 /// A value of a sort; none of sorts that have no literals.

@@ -74,9 +74,7 @@ impl<'a> Build<'a> {
 
     /// The application of the operator of this name that takes these arguments.
     pub(super) fn named(&mut self, name: &str, arguments: &[TermId]) -> Option<TermId> {
-        let sorts: Vec<Sort> = arguments.iter().map(|&argument| self.terms.sort(argument)).collect();
-        let (op, sort) = table().resolve(name, &[], &sorts).ok()?;
-        Some(self.terms.apply(op, arguments, sort))
+        self.terms.applied(name, arguments)
     }
 
     /// A random node of these.

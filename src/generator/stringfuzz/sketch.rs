@@ -6,7 +6,6 @@ use super::{InvalidParameters, Recipe};
 use crate::random::FuzzRng;
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::script::{Command, Declaration, Script};
-use crate::smtlib::signature::table;
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{TermId, Terms};
@@ -102,9 +101,7 @@ impl Sketch<'_> {
 
     /// An operator of the built-in theories, by its SMT-LIB 2.6 name, applied to arguments of its sorts.
     pub(super) fn apply(&mut self, operator: &str, arguments: &[TermId]) -> TermId {
-        let sorts: Vec<Sort> = arguments.iter().map(|&argument| self.terms.sort(argument)).collect();
-        let (op, sort) = table().resolve(operator, &[], &sorts).expect("a built-in operator on its sorts");
-        self.terms.apply(op, arguments, sort)
+        self.terms.applied(operator, arguments).expect("a built-in operator on its sorts")
     }
 
     /// `(operator a (operator b c))`: at least one term, joined from the right.

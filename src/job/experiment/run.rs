@@ -94,7 +94,7 @@ impl RunRequest {
         interrupt: &Interrupt,
     ) -> anyhow::Result<Vec<Failure>> {
         self.check_solvers(folder)?;
-        let cores = || std::thread::available_parallelism().map_or(1, NonZeroUsize::get);
+        let cores = || crate::solver::cores().get();
         let local = Local { worker: self.worker()?, jobs: jobs.map_or_else(cores, NonZeroUsize::get) };
         Ok(local.run(folder, interrupt, &mut watch(console))?)
     }

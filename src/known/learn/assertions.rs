@@ -9,8 +9,6 @@ use crate::oracle::OracleError;
 use crate::random::FuzzRng;
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::script::{Command, Script};
-use crate::smtlib::signature::table;
-use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{Head, TermId};
 
@@ -69,8 +67,7 @@ fn is_plain(script: &Script) -> bool {
 /// The script with one assertion, the conjunction of these terms, where the last one stood, and that.
 fn joined(script: &Script, parts: &[TermId]) -> Option<(Script, TermId)> {
     let mut script = script.clone();
-    let (and, sort) = table().resolve("and", &[], &vec![Sort::BOOL; parts.len()]).ok()?;
-    let root = script.terms.apply(and, parts, sort);
+    let root = script.terms.applied("and", parts)?;
     let last = script.commands.iter().rposition(|command| matches!(command, Command::Assert(_)))?;
     script.commands[last] = Command::Assert(root);
     let mut position = 0..;

@@ -35,7 +35,7 @@ pub struct Summary {
     pub mean_t_score: f64,
     /// Members of the result set that the target did not answer within the limit.
     pub timeouts: u64,
-    /// Confirmed defects, as they were found: several may be one.
+    /// Confirmed defects, one for each cause.
     pub defects: u64,
     pub candidates: u64,
     pub refuted: u64,
@@ -54,7 +54,7 @@ pub struct Summary {
     /// CPU seconds of this process and all its children.
     pub total_core_seconds: f64,
     pub solver_share: f64,
-    /// CPU seconds of the evaluations' solver runs that the search pays for: what a solver budget limits.
+    /// CPU seconds of the evaluations and the learning that the search pays for: what a solver budget limits.
     #[serde(default)]
     pub charged_seconds: f64,
     /// Patterns of defects that the run learned.

@@ -58,9 +58,7 @@ impl std::fmt::Display for Value {
 
 /// An operator of the table, which takes these arguments.
 fn operator(terms: &mut Terms, name: &str, arguments: &[TermId]) -> TermId {
-    let sorts: Vec<Sort> = arguments.iter().map(|&argument| terms.sort(argument)).collect();
-    let (op, sort) = table().resolve(name, &[], &sorts).expect("the table has the operators that write values");
-    terms.apply(op, arguments, sort)
+    terms.applied(name, arguments).expect("the table has the operators that write values")
 }
 
 fn digits(text: &str) -> Vec<u32> {
