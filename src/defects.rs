@@ -24,7 +24,7 @@ pub(crate) use event::{Dismissal, Fact, Form, Found, Reduced, Setting, Stored};
 pub(crate) use examine::{Error, Examine, Runs, Work};
 pub(crate) use masking::without_cause;
 pub(crate) use plan::{Plan, Searched};
-pub(crate) use probes::probes;
+pub(crate) use probes::{MOST_PROBES, probes};
 pub(crate) use session::{Session, Solvers};
 pub(crate) use signature::{Operators, Signature};
 pub(crate) use steps::{Stage, Step, Told, advance, is_pending};

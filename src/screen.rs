@@ -40,8 +40,6 @@ pub(crate) struct Ladder<'a> {
     /// The form of the references that screens.
     pub(crate) references: &'a References,
     pub(crate) rungs: Rungs,
-    /// The run's whole limit.
-    pub(crate) limit: Duration,
     /// Whether the reference is another version of the target. It is then asked where the target gives up, and their counts
     /// of work can be compared however small they are.
     pub(crate) has_versions: bool,
@@ -71,9 +69,7 @@ impl Ladder<'_> {
         is_known: bool,
         interrupt: &Interrupt,
     ) -> Result<Screened, EvaluateError> {
-        let is_selected = self.compares_work && !individual.parents.is_empty();
-        let Rungs { first, last, last_work, .. } =
-            if is_selected { self.rungs.for_offspring(self.limit) } else { self.rungs };
+        let Rungs { first, last, last_work, .. } = self.rungs;
         let referred = OnceCell::new();
         let goes_on = || {
             let refer = || self.refer(individual, interrupt);
@@ -135,7 +131,7 @@ impl Ladder<'_> {
             Some(referred) => {
                 matches!(referred, Ok((0, timed, _)) if timed.answer.is_solved() && timed.cpu_seconds < run.timed.cpu_seconds * 0.7)
             }
-            None => run.timed.answer.is_solved() && (self.has_versions || !is_trivial(work)),
+            None => run.timed.answer.is_solved() && !is_trivial(work, self.has_versions),
         };
         let Some(reference) = self.references.first().filter(|_| is_worth) else {
             return Ok((Behaviour::new(None, &run.counters), 0.0));

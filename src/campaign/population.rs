@@ -89,7 +89,7 @@ pub(super) struct Member {
     pub(super) rank: usize,
     /// Crowding in that front; none in generation 0 and for searches that do without.
     pub(super) crowding: Option<f64>,
-    /// How many offspring of its cell led nowhere, or the age of its line of descent; 0 in searches with neither.
+    /// How many offspring of its cell or its line of descent led nowhere; 0 in searches with neither.
     pub(super) fruitless: u32,
     /// Whether it has offspring in the next generation. Not all have in the `StringFuzz` baseline, whose population is its
     /// result so far.

@@ -1,11 +1,13 @@
 //! The variants of the search. Each is a preset of script sources, feedbacks and a scheduler.
 
 use super::feedback::{COVERAGE, Feedback, RUNTIME_DIFFERENCE, SIMPLICITY, TARGET_TIME, WORK_DIFFERENCE};
-use super::scheduler::{Ageing, Crowded, Elites, Nsga2, Scheduler, Slowest};
+use super::scheduler::{Crowded, Elites, Lineages, Nsga2, Scheduler, Slowest};
 use super::sources::{
-    Children, Fresh, Immigrants, Mutants, Probes, ScriptSource, Smallest, Storm, Stringbreak, Theories,
+    Children, Extended, Fresh, Immigrants, Mutants, Neighbours, Probes, ScriptSource, Smallest, Storm, Stringbreak,
+    Theories,
 };
 use crate::config::{Config, Screening};
+use crate::defects::MOST_PROBES;
 use crate::search::{Crowding, Strategy, TimeObjective, Variant};
 
 #[derive(Debug)]
@@ -41,18 +43,22 @@ pub(crate) const NAMED: &[Named] = &[
     WORK,
     on_work("work-no-difference", |sizes| Preset {
         feedbacks: vec![COVERAGE, SIMPLICITY],
-        scheduler: &Ageing { least_ratio: 0.0, ..AGEING },
+        scheduler: &Lineages { needs_difference: false, ..LINEAGES },
         ..work(sizes)
     }),
     on_work("work-no-coverage", |sizes| Preset { feedbacks: vec![WORK_DIFFERENCE, SIMPLICITY], ..work(sizes) }),
-    on_work("work-no-complexity", |sizes| Preset { feedbacks: vec![WORK_DIFFERENCE, COVERAGE], ..work(sizes) }),
+    on_work("work-no-complexity", |sizes| Preset {
+        feedbacks: vec![WORK_DIFFERENCE, COVERAGE],
+        scheduler: &Lineages { per_complexity: false, ..LINEAGES },
+        ..work(sizes)
+    }),
     on_work("work-no-crowding", |sizes| Preset {
-        scheduler: &Ageing { survival: Nsga2(Crowded::Never), ..AGEING },
+        scheduler: &Lineages { survival: Nsga2(Crowded::Never), ..LINEAGES },
         ..work(sizes)
     }),
     on_work("work-no-probes", |sizes| {
         let mut preset = work(sizes);
-        preset.sources.pop();
+        preset.sources.remove(0);
         preset
     }),
     Named { name: "fresh", compares_work: false, preset: |(size, _)| only(&Fresh, size) },
@@ -61,22 +67,25 @@ pub(crate) const NAMED: &[Named] = &[
 
 /// For searches that have no other lead.
 const PROBES: Probes = Probes { share: 1.0 };
-const AGEING: Ageing = Ageing { survival: Nsga2(Crowded::Counters), generations: 12, least_ratio: 1.3 };
+const LINEAGES: Lineages =
+    Lineages { survival: Nsga2(Crowded::Counters), needs_difference: true, per_complexity: true };
 
 fn work((size, small): Sizes) -> Preset {
     let part = |share: f64| (f64::from(size) * share).ceil() as u32;
     Preset {
         sources: vec![
-            (&Immigrants, size),
-            (&Children, part(0.3)),
-            (&Mutants, part(0.3)),
-            (&Storm, part(0.05)),
-            (&Smallest, small.div_ceil(4)),
-            (&Probes { share: 0.1 }, 0),
+            (&Probes { share: 0.05 }, MOST_PROBES),
+            (&Neighbours, part(0.45)),
+            (&Mutants, part(0.075)),
+            (&Children, part(0.05)),
+            (&Storm, part(0.025)),
+            (&Immigrants, part(0.5)),
+            (&Extended, part(0.5)),
+            (&Smallest, small),
         ],
         adapts: true,
         feedbacks: vec![WORK_DIFFERENCE, COVERAGE, SIMPLICITY],
-        scheduler: &AGEING,
+        scheduler: &LINEAGES,
         beginners: size,
     }
 }
@@ -110,7 +119,7 @@ fn released(config: &Config, (size, small): Sizes, has_ladder: bool) -> Preset {
         beginners: size,
     };
     if has_ladder && variant == Variant::Diverse {
-        preset.sources.extend([(&Smallest as &dyn ScriptSource, small), (&PROBES, 0)]);
+        preset.sources.extend([(&Smallest as &dyn ScriptSource, small), (&PROBES, MOST_PROBES)]);
     }
     match variant.strategy() {
         Strategy::Nsga2 => preset,
@@ -142,7 +151,7 @@ impl Preset {
         let named = screening.variant.as_deref().and_then(named);
         let preset = named.map_or_else(|| released(config, sizes, screening.ladder.is_some()), |it| (it.preset)(sizes));
         if screening.scheduled {
-            Preset { sources: vec![(&Theories, sizes.0), (&PROBES, 0)], adapts: false, ..preset }
+            Preset { sources: vec![(&Theories, sizes.0), (&PROBES, MOST_PROBES)], adapts: false, ..preset }
         } else {
             preset
         }

@@ -1,8 +1,8 @@
 //! Schedulers: who survives a generation, and who has offspring in the next.
 
-mod ageing;
+mod lineages;
 
-pub(super) use ageing::Ageing;
+pub(super) use lineages::Lineages;
 use rustc_hash::FxHashMap;
 
 use super::cell::Cell;

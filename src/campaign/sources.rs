@@ -5,8 +5,8 @@ mod generated;
 
 use std::ops::Range;
 
-pub(super) use derived::{Children, Mutants, Storm, Stringbreak};
-pub(super) use generated::{Fresh, Immigrants, Probes, Smallest, Theories};
+pub(super) use derived::{Children, Mutants, Neighbours, Storm, Stringbreak};
+pub(super) use generated::{Extended, Fresh, Immigrants, Probes, Smallest, Theories};
 
 use super::Setup;
 use super::population::State;
@@ -17,6 +17,10 @@ use crate::smtlib::script::Script;
 
 /// How many scripts a slot tries before it stays empty.
 const ATTEMPTS: usize = 64;
+/// How often a script of a known cause is drawn again, and the share of slots in which it is not: some new causes need the
+/// operators of a known one.
+const REDRAWS: usize = 8;
+const UNFILTERED_ONE_IN: u32 = 8;
 
 pub(super) trait ScriptSource: std::fmt::Debug + Sync {
     /// Adds scripts in these slots. Some may stay empty.
@@ -80,6 +84,15 @@ impl Generation<'_> {
 
     fn rng(&self, slot: u32) -> FuzzRng {
         rng_for(self.setup.config.seed, self.number, slot)
+    }
+
+    /// Like [`Self::draw`], but most slots pass over the scripts that a known cause would explain. That takes no solver time.
+    fn draw_unexplained(&mut self, slot: u32, mut make: impl FnMut(&mut FuzzRng) -> Option<Bred>) {
+        let knowledge = &self.state.knowledge;
+        let redraws = if slot.is_multiple_of(UNFILTERED_ONE_IN) { 0 } else { REDRAWS };
+        self.draw(slot, |rng| {
+            (0..redraws).filter_map(|_| make(rng)).find(|it| !knowledge.explains(&it.script)).or_else(|| make(rng))
+        });
     }
 
     /// Draws scripts for a slot until one is new, or none comes.

@@ -85,7 +85,7 @@ pub struct FuzzArgs {
     pub stagnation: Option<u32>,
     /// How to search. work: NSGA-II on the solvers' own counts of work. diverse: mostly fresh scripts, and the best
     /// script of each set of operators survives. fresh: random scripts. paper (or default): the paper's search; with
-    /// --no-learn, its exact algorithm [default: diverse]
+    /// --no-learn, its exact algorithm [default: work]
     #[arg(long, value_name = "VARIANT", help_heading = SEARCH)]
     pub variant: Option<Variant>,
     /// The theory of fresh scripts. all shares the budget among all theories; seeds only mutates --seeds
@@ -274,7 +274,7 @@ impl FuzzArgs {
     }
 
     fn jobs(&self) -> NonZeroUsize {
-        self.jobs.or_else(|| std::thread::available_parallelism().ok()).unwrap_or(NonZeroUsize::MIN)
+        self.jobs.unwrap_or_else(crate::solver::cores)
     }
 }
 

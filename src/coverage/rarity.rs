@@ -12,12 +12,17 @@ pub struct Rarity {
 impl Rarity {
     /// The lines of these runs.
     pub fn among<'a>(runs: impl IntoIterator<Item = &'a LineCounts>) -> Self {
+        Self::of_indices(runs.into_iter().flat_map(LineCounts::iter).map(|(slot, _)| slot.index()))
+    }
+
+    /// The same for anything that runs cover and that has a number. Each run names an index once.
+    pub(crate) fn of_indices(covered: impl Iterator<Item = usize>) -> Self {
         let mut rarity = Rarity::default();
-        for (slot, _) in runs.into_iter().flat_map(LineCounts::iter) {
-            if slot.index() >= rarity.runs.len() {
-                rarity.runs.resize(slot.index() + 1, 0);
+        for index in covered {
+            if index >= rarity.runs.len() {
+                rarity.runs.resize(index + 1, 0);
             }
-            rarity.runs[slot.index()] += 1;
+            rarity.runs[index] += 1;
         }
         rarity
     }
@@ -28,8 +33,12 @@ impl Rarity {
     /// The reward of Algorithm 2 pays for a new line once: in the next generation it is a known one, and nothing keeps the
     /// only script that runs it.
     pub fn score(&self, counts: &LineCounts) -> f64 {
+        self.score_indices(counts.iter().map(|(slot, _)| slot.index()))
+    }
+
+    pub(crate) fn score_indices(&self, covered: impl Iterator<Item = usize>) -> f64 {
         let of = |slot: usize| self.runs.get(slot).map_or(1.0, |&runs| 1.0 / f64::from(runs.max(1)));
-        counts.iter().map(|(slot, _)| of(slot.index())).sum()
+        covered.fold(0.0, |sum, index| sum + of(index))
     }
 }
 

@@ -5,9 +5,8 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::signature::{Operators, applications, operator_of};
 use crate::operator::declarations::{assertion_indices, assertion_point, fresh_variable, taken_names, tidy};
 use crate::smtlib::script::{Command, Script};
-use crate::smtlib::signature::table;
 use crate::smtlib::sort::Sort;
-use crate::smtlib::term::{Head, TermId, Terms};
+use crate::smtlib::term::{Head, TermId};
 
 /// A script is split into so many pieces at most, and by its variables only if it has at most so many assertions.
 const MOST_PIECES: usize = 6;
@@ -42,14 +41,14 @@ pub(super) fn hidden(script: &Script, operator: &str) -> Option<Script> {
     let (mut out, mut taken) = (script.clone(), taken_names(script));
     let mut fresh = |out: &mut Script, sort| fresh_variable(out, &mut taken, sort);
     let (mut by, switch) = (FxHashMap::default(), fresh(&mut out, Sort::BOOL));
-    let cases = [switch, applied(&mut out.terms, "not", &[switch])?];
+    let cases = [switch, out.terms.applied("not", &[switch])?];
     for (term, _) in applications(script).filter(|&(term, name)| name == operator && script.terms.is_closed(term)) {
         let mut arguments = script.terms.arguments(term).to_vec();
         for argument in arguments.iter_mut().filter(|argument| script.terms.sort(**argument) != Sort::REGLAN) {
             let variable = fresh(&mut out, script.terms.sort(*argument));
-            let equation = applied(&mut out.terms, "=", &[variable, std::mem::replace(argument, variable)])?;
+            let equation = out.terms.applied("=", &[variable, std::mem::replace(argument, variable)])?;
             for case in cases {
-                let (clause, place) = (applied(&mut out.terms, "or", &[case, equation])?, assertion_point(&out));
+                let (clause, place) = (out.terms.applied("or", &[case, equation])?, assertion_point(&out));
                 out.commands.insert(place, Command::Assert(clause));
             }
         }
@@ -95,13 +94,6 @@ pub(super) fn declarations(script: &Script) -> Script {
     let mut declarations = script.clone();
     declarations.commands.retain(|it| matches!(it, Command::SetLogic(_) | Command::Declare(_) | Command::Define(_)));
     declarations
-}
-
-/// The application of an operator, if it takes these arguments.
-pub(super) fn applied(terms: &mut Terms, name: &str, arguments: &[TermId]) -> Option<TermId> {
-    let sorts: Vec<Sort> = arguments.iter().map(|&argument| terms.sort(argument)).collect();
-    let (operator, sort) = table().resolve(name, &[], &sorts).ok()?;
-    Some(terms.apply(operator, arguments, sort))
 }
 
 /// The script with one operator masked of each set that it has whole; `None` if it has none.

@@ -126,15 +126,32 @@ fn the_two_parts_of_a_single_script_are_not_joined_by_a_guess() {
 }
 
 #[test]
-fn probes_compare_a_rewritten_term_alone_in_its_script_and_as_an_argument() {
+fn probes_compare_a_rewritten_term_in_costly_contexts() {
     let mut script = script("(str.prefixof a (str.from_int 7))");
     let (term, _) = signature::applications(&script).find(|(_, name)| *name == "str.from_int").expect("there");
     let results = [(term, script.terms.string(&[u32::from('7')]))].into_iter().collect();
     let setting = empty(Path::new("")).setting().clone();
-    let all: String = probes::of_rewrite(&script, &results, "str.from_int").iter().map(|it| setting.text(it)).collect();
-    for context in ["_", "(str.prefixof a _)", "(str.< var0 _)"] {
+    let all: String = probes::of_rewrite(&script, &results).iter().map(|it| setting.text(it)).collect();
+    for context in
+        ["(str.< (str.++ var0 _ var1) (str.++ var1 _ var0))", "(str.replace (str.++ var0 _ var1) (str.++ _ var0) var2)"]
+    {
         let [one, other] = ["(str.from_int 7)", "\"7\""].map(|term| context.replace('_', term));
         assert!(all.contains(&format!("(distinct {one} {other})")), "{all}");
+    }
+}
+
+#[test]
+fn a_probe_makes_a_string_of_a_term_of_any_other_sort() {
+    let setting = empty(Path::new("")).setting().clone();
+    for (equation, expected) in [
+        ("(= (str.len a) 1)", "(str.++ var0 (str.at var2 (str.len a)) var1)"),
+        ("(= (str.prefixof a a) true)", "(str.++ var0 (ite (str.prefixof a a) var2 var0) var1)"),
+        ("(= (re.* re.all) re.all)", "(str.++ var0 (ite (str.in_re var2 (re.* re.all)) var2 var0) var1)"),
+    ] {
+        let script = script(equation);
+        let sides = script.terms.arguments(script.assertions().next().expect("one"));
+        let probes = probes::of_rewrite(&script, &[(sides[0], sides[1])].into_iter().collect());
+        assert!(probes.len() == 3 && probes.iter().all(|it| setting.text(it).contains(expected)), "{equation}");
     }
 }
 

@@ -4,10 +4,14 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use crate::coverage::Rarity;
+
 /// About what reading a script costs. It is added to both sides, so that the ratio of two trivial runs says nothing.
 const BASE_WORK: f64 = 200.0;
 /// Two solvers count in different units, so below this their ratio says nothing either.
-const TRIVIAL_WORK: u64 = 1000;
+const TRIVIAL_WORK: u64 = 1500;
+/// Below this a script was decided without a search, so even another version is not worth asking.
+const REWRITING_WORK: u64 = 300;
 /// The ends of the names of Z3's and cvc5's counters of all work.
 const WORK: [&str; 2] = ["rlimit-count", "resourceUnitsUsed"];
 
@@ -27,8 +31,8 @@ pub(crate) fn work_of(counters: &BTreeMap<String, u64>, cpu_seconds: f64) -> u64
 }
 
 /// Whether the target did so little that no other solver can be much quicker.
-pub(crate) fn is_trivial(work: u64) -> bool {
-    work < TRIVIAL_WORK
+pub(crate) fn is_trivial(work: u64, has_versions: bool) -> bool {
+    work < if has_versions { REWRITING_WORK } else { TRIVIAL_WORK }
 }
 
 impl Behaviour {
@@ -51,6 +55,10 @@ impl Behaviour {
         self.work.map_or(0.0, |[target, reference]| (target as f64 + BASE_WORK) / (reference as f64 + BASE_WORK))
     }
 
+    fn indices(&self) -> impl Iterator<Item = usize> {
+        self.features.iter().map(|&feature| feature.into())
+    }
+
     /// Eq. 3 on features in place of the lines of traces.
     pub(crate) fn similarity(&self, other: &Behaviour) -> f64 {
         let shared = self.features.iter().filter(|it| other.features.binary_search(it).is_ok()).count();
@@ -63,9 +71,8 @@ impl Behaviour {
 
 /// The coverage score of each: a feature is worth 1, which all who have it share.
 pub(crate) fn rarities(all: &[&Behaviour]) -> Vec<f64> {
-    let mut counts = rustc_hash::FxHashMap::<u16, f64>::default();
-    all.iter().flat_map(|it| &it.features).for_each(|&feature| *counts.entry(feature).or_default() += 1.0);
-    all.iter().map(|it| it.features.iter().fold(0.0, |sum, feature| sum + 1.0 / counts[feature])).collect()
+    let rarity = Rarity::of_indices(all.iter().flat_map(|it| it.indices()));
+    all.iter().map(|it| rarity.score_indices(it.indices())).collect()
 }
 
 #[cfg(test)]

@@ -14,6 +14,7 @@ use crate::random::rng_for;
 use crate::smtlib::canonical::canonical_hash;
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::script::Script;
+use crate::smtlib::term::{TermId, Terms};
 use ranking::{LARGEST, Ranking};
 
 /// The generation whose slots' generators draw the orders: no run comes that far.
@@ -52,6 +53,12 @@ impl Small {
         };
         let sizes = (1..=LARGEST).rev().filter_map(walk).collect();
         Small { fragment: fragment.clone(), ranking, sizes, found: Vec::new(), fingerprints: FxHashSet::default() }
+    }
+
+    /// The literals of the logic's main sort, but the empty string and zero.
+    pub(crate) fn literals(&self, terms: &mut Terms) -> Vec<TermId> {
+        let kind = self.ranking.main_kind();
+        (1..kind.literals.len()).map(|number| kind.literal(number, terms)).collect()
     }
 
     /// The script at this place, from 0; `None` if the logic has no more.

@@ -38,6 +38,11 @@ pub fn cross(mother: &Script, father: &Script, rng: &mut FuzzRng) -> (Script, Sc
     (child(mother, of_mother, father, of_father), child(father, of_father, mother, of_mother))
 }
 
+/// `home` with all assertions that `guest` can give away.
+pub(crate) fn conjoined(home: &Script, guest: &Script) -> Script {
+    child(home, &[], guest, &travellers(guest, false))
+}
+
 /// The commands that declare sorts and datatypes, which are kept as text.
 fn sort_declarations(script: &Script) -> impl Iterator<Item = Symbol> + '_ {
     script.commands.iter().filter_map(|command| match command {

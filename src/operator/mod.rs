@@ -2,6 +2,7 @@
 
 pub mod crossover;
 pub mod declarations;
+pub(crate) mod local;
 pub mod mutation;
 pub mod normal;
 pub mod offspring;

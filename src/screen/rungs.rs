@@ -79,14 +79,6 @@ impl Rungs {
         Ok(Rungs::fitted(runs, milliseconds(of_references), limit))
     }
 
-    /// Those of a script that was bred for its work. Selection would gather scripts just past the usual last limit, which the
-    /// target answers soon after, and could not tell which of them are costlier.
-    pub(crate) fn for_offspring(self, limit: Duration) -> Self {
-        let last = (limit / 2).max(self.last);
-        let longer = |work| ((work as f64 * last.div_duration_f64(self.last)) as u64).min(u32::MAX.into());
-        Rungs { last, last_work: self.last_work.map(longer), ..self }
-    }
-
     /// The rungs for these CPU seconds and counts of work of the target, and this quickest run of the references.
     fn fitted(mut runs: Vec<(f64, Option<u64>)>, of_references: Duration, limit: Duration) -> Self {
         runs.sort_by(|one, other| one.0.total_cmp(&other.0));
@@ -147,14 +139,6 @@ mod tests {
         assert_eq!(fitted(&[(0.05, None)]), (150, 300, None));
         assert_eq!(fitted(&[(0.25, None)]), (500, 1000, None));
         assert_eq!(fitted(&[]), (25, 125, None));
-    }
-
-    #[test]
-    fn offspring_have_half_of_the_whole_limit_and_never_less_than_others() {
-        let second = Duration::from_secs(1);
-        let usual = Rungs { last_work: Some(1000), ..Rungs::fitted(Vec::new(), Duration::ZERO, second) };
-        assert_eq!(usual.for_offspring(second), Rungs { last: second / 2, last_work: Some(4000), ..usual });
-        assert_eq!(usual.for_offspring(second / 5), usual);
     }
 
     #[test]

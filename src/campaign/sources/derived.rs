@@ -6,17 +6,15 @@ use super::{Bred, Generation, ScriptSource};
 use crate::campaign::mutators;
 use crate::evaluate::individual::{Individual, Origin};
 use crate::operator::Context;
+use crate::operator::local::LOCAL;
 use crate::operator::mutation::mutate_once;
 use crate::operator::offspring::{Variation, offspring};
 use crate::operator::storm::assignment::Assignments;
 use crate::operator::storm::{Bounds, Pools, prepared};
-use crate::operator::stringfuzz::DOUBLE;
-use crate::random::{FuzzRng, chance};
+use crate::random::FuzzRng;
 use crate::search::single_objective::{self, MUTATION_ROUNDS};
 use crate::smtlib::script::Script;
 
-/// The share of mutants whose literals are doubled instead, which makes a costly script costlier.
-const DOUBLED: f64 = 0.15;
 /// STORM's instances stay about as small as their parents.
 const STORM_BOUNDS: Bounds = Bounds { depth: 1, assertions: 4 };
 
@@ -99,6 +97,17 @@ impl ScriptSource for Stringbreak {
     }
 }
 
+/// Mutants that have only their parent's variables and literals.
+#[derive(Debug)]
+pub(in crate::campaign) struct Neighbours;
+
+impl ScriptSource for Neighbours {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let context = generation.context();
+        generation.mutate(slots, |script, rng| mutate_once(script, &LOCAL, rng, &context));
+    }
+}
+
 /// Type-aware mutants, as `TypeFuzz` and `OpFuzz` make them.
 #[derive(Debug)]
 pub(in crate::campaign) struct Mutants;
@@ -106,9 +115,7 @@ pub(in crate::campaign) struct Mutants;
 impl ScriptSource for Mutants {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let context = generation.context();
-        generation.mutate(slots, |script, rng| {
-            mutate_once(script, if chance(rng, DOUBLED) { &[&DOUBLE] } else { &mutators::MIXED }, rng, &context)
-        });
+        generation.mutate(slots, |script, rng| mutate_once(script, &mutators::MIXED, rng, &context));
     }
 }
 

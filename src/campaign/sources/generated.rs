@@ -6,9 +6,12 @@ use std::sync::PoisonError;
 use super::{Bred, Generation, ScriptSource};
 use crate::evaluate::individual::Origin;
 use crate::generator::small::Small;
+use crate::operator::local::extend_leaves;
+use crate::random::{below, between};
 
-/// So many sources breed from each choice of a parent.
-const SLOTS_PER_PARENT: u32 = 2;
+/// An extended script begins as one of the first 2^k small ones, for a k between these, and gets so many further leaves.
+const EXTENDED_AMONG: (u32, u32) = (7, 12);
+const FURTHER_LEAVES: (u32, u32) = (2, 6);
 
 /// The run's generator.
 #[derive(Debug)]
@@ -27,18 +30,18 @@ impl ScriptSource for Fresh {
     }
 }
 
-/// Fresh scripts that give way to offspring: the more members may breed, the fewer there are, down to a quarter.
+/// Fresh scripts, most of them without the operators of a known cause.
 #[derive(Debug)]
 pub(in crate::campaign) struct Immigrants;
 
 impl ScriptSource for Immigrants {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
-        let all = slots.len() as u32;
-        let offspring = SLOTS_PER_PARENT * generation.parents(&slots).len() as u32;
-        Fresh.fill(generation, slots.start..slots.start + all.saturating_sub(offspring).max(all.div_ceil(4)));
+        let fresh = generation.setup.fresh;
+        for slot in slots {
+            generation.draw_unexplained(slot, |rng| Some(Bred::new(slot, fresh.generate(rng), "")));
+        }
     }
 
-    /// Only their number depends on the generations before.
     fn is_independent(&self) -> bool {
         true
     }
@@ -69,7 +72,33 @@ impl ScriptSource for Smallest {
     }
 }
 
-/// Scripts that aim at missing rewrites. It takes as many slots as there are probes, so it stands last.
+/// Small scripts whose leaves become short concatenations, sums or products. Most reduced defects have this form, and the
+/// enumeration would take days to reach it.
+#[derive(Debug)]
+pub(in crate::campaign) struct Extended;
+
+impl ScriptSource for Extended {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let Generation { setup, state, .. } = *generation;
+        let mut small = state.small.lock().unwrap_or_else(PoisonError::into_inner);
+        let small = small.get_or_insert_with(|| Small::new(setup.fragment, setup.config.seed));
+        for slot in slots {
+            generation.draw_unexplained(slot, |rng| {
+                let among = 1 << between(rng, EXTENDED_AMONG.0, EXTENDED_AMONG.1);
+                let mut script = small.nth(below(rng, among))?;
+                let literals = small.literals(&mut script.terms);
+                extend_leaves(&mut script, between(rng, FURTHER_LEAVES.0, FURTHER_LEAVES.1), &literals, rng)?;
+                setup.fragment.admits(&script).is_ok().then(|| Bred::new(slot, script, "extended"))
+            });
+        }
+    }
+
+    fn is_independent(&self) -> bool {
+        true
+    }
+}
+
+/// Scripts that aim at missing rewrites.
 #[derive(Debug)]
 pub(in crate::campaign) struct Probes {
     pub(in crate::campaign) share: f64,
@@ -77,11 +106,15 @@ pub(in crate::campaign) struct Probes {
 
 impl ScriptSource for Probes {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
-        for (slot, script) in (slots.start..).zip(&generation.state.knowledge.probes) {
+        for (slot, script) in slots.zip(&generation.state.knowledge.probes) {
             if generation.setup.fragment.admits(script).is_ok() {
                 generation.add(Bred::new(slot, script.clone(), "probe"));
             }
         }
+    }
+
+    fn is_enumerated(&self) -> bool {
+        true
     }
 
     fn probing_share(&self) -> Option<f64> {

@@ -10,7 +10,7 @@ use super::narrowing::IsSlow;
 use super::{SHORTEST_SHORT, Session};
 use crate::defects::examine::{Examine, Work};
 use crate::defects::masking::{declarations, hidden, replaced};
-use crate::defects::probes::of_rewrite;
+use crate::defects::probes::{MOST_TOKENS, of_rewrite};
 use crate::defects::signature::{Operators, operator_of};
 use crate::evaluate::runtime::ran_out;
 use crate::evaluate::written::text_for;
@@ -26,8 +26,6 @@ use crate::solver::answer::Answer;
 use crate::solver::installed::Solver;
 use crate::solver::process::Limits;
 
-/// Each subterm is written out, so the question grows with the square of the script.
-const MOST_TOKENS: u64 = 400;
 /// Differences that are tested in one script.
 const MOST_TESTS: usize = 8;
 /// Printed behind each result.
@@ -99,8 +97,8 @@ impl Session {
     ) -> Result<Vec<(&'static str, Script)>, OracleError> {
         let mut probes = Vec::new();
         for (operator, results) in self.differences(script, work)? {
-            if let Some((both, by)) = with_results(script, &results, self.references.dialect()) {
-                probes.extend(of_rewrite(&both, &by, operator).into_iter().map(|probe| (operator, probe)));
+            for (both, by) in results.chunks(1).filter_map(|it| with_results(script, it, self.references.dialect())) {
+                probes.extend(of_rewrite(&both, &by).into_iter().map(|probe| (operator, probe)));
             }
         }
         Ok(probes)

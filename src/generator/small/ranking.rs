@@ -2,7 +2,7 @@
 //!
 //! A term's size is the number of arguments in it: its symbols and literals, less one. Every operator has a variable below it, except in sorts without variables.
 
-use super::vocabulary::{BOOL, Kind, Literal, Rule, kinds, rules};
+use super::vocabulary::{BOOL, Kind, Rule, kinds, rules};
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::script::{Command, Declaration, Script};
 use crate::smtlib::signature::table;
@@ -58,6 +58,11 @@ impl Ranking {
             ranking.scripts.push(ranking.splits(size).map(|(_, count)| count).sum());
         }
         ranking
+    }
+
+    /// The sort that the logic is about.
+    pub(super) fn main_kind(&self) -> &Kind {
+        &self.kinds[BOOL + 1]
     }
 
     fn count(&self, kind: usize, argument: Argument) -> u128 {
@@ -150,7 +155,7 @@ impl Ranking {
         for (&argument, &kind) in shape.iter().zip(&rule.parameters) {
             let which = digit(&mut number, self.count(kind, argument));
             arguments.push(match argument {
-                Argument::Literal => build.literal(&self.kinds[kind], which as usize),
+                Argument::Literal => self.kinds[kind].literal(which as usize, &mut build.script.terms),
                 Argument::Term(size) => self.term(build, kind, size, which)?,
             });
         }
@@ -197,18 +202,6 @@ impl Build {
             self.variables[kind].push(self.script.terms.constant(name, sort));
         }
         self.variables[kind].get(number).copied()
-    }
-
-    fn literal(&mut self, kind: &Kind, number: usize) -> TermId {
-        let terms = &mut self.script.terms;
-        match &kind.literals[number] {
-            Literal::Value(value) => value.term(terms),
-            Literal::Constant(op, indices) => terms.apply_indexed(*op, indices, &[], kind.sort),
-            Literal::Converted(op, value) => {
-                let value = value.term(terms);
-                terms.apply(*op, &[value], kind.sort)
-            }
-        }
     }
 
     fn call(&mut self, sort: Sort, arguments: &[TermId]) -> TermId {

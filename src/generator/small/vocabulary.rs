@@ -5,6 +5,7 @@ use crate::smtlib::fragment::Fragment;
 use crate::smtlib::signature::{Op, table};
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
+use crate::smtlib::term::{TermId, Terms};
 
 /// Operators that are another one with its arguments exchanged, or negated.
 const MIRRORED: [&str; 3] = ["distinct", ">", ">="];
@@ -22,6 +23,19 @@ pub(super) struct Kind {
     /// Whether a script must declare the sort.
     pub(super) is_declared: bool,
     pub(super) literals: Vec<Literal>,
+}
+
+impl Kind {
+    pub(super) fn literal(&self, number: usize, terms: &mut Terms) -> TermId {
+        match &self.literals[number] {
+            Literal::Value(value) => value.term(terms),
+            Literal::Constant(op, indices) => terms.apply_indexed(*op, indices, &[], self.sort),
+            Literal::Converted(op, value) => {
+                let value = value.term(terms);
+                terms.apply(*op, &[value], self.sort)
+            }
+        }
+    }
 }
 
 #[derive(Debug)]

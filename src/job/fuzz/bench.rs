@@ -124,7 +124,6 @@ impl Evaluate for Bench {
             target,
             references,
             rungs,
-            limit: self.evaluator.limit,
             has_versions: self.unknown_counts,
             compares_work: self.compares_work,
             account: &self.account,

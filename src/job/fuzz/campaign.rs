@@ -148,6 +148,8 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     let ladder = has_ladder.then(|| bench.calibrated(&config, interrupt)).transpose()?;
     let scheduled = has_ladder && graded::is_scheduled(&config.generator);
     let small_slots = if has_ladder && !scheduled { bench.small_slots(config.population) } else { 0 };
+    // The search by work has extended small scripts too.
+    let small_slots = if variant.is_some_and(|it| it.compares_work) { small_slots.div_ceil(4) } else { small_slots };
     let unknown_counts = has_ladder && store.setting().has_versions;
     let ranks_by_difference = has_ladder && config.variant.needs().reference && !config.variant.is_frugal();
     let screening = Screening {

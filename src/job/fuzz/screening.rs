@@ -46,25 +46,24 @@ impl ScreeningAsked {
         );
         ensure!(
             has_ladder || self.further_references.is_empty(),
-            "only the ladder of limits asks several references: name one, or use the variant diverse without --no-ladder"
+            "only the ladder of limits asks several references: name one, or use the default variant without --no-ladder"
         );
         ensure!(
             has_ladder || generator::logic_of(&config.generator).is_some(),
-            "--generator {} needs the variant diverse without --no-ladder",
+            "--generator {} needs the default variant without --no-ladder",
             config.generator
         );
         ensure!(config.generator != graded::SEEDS || config.seeds.is_some(), "--generator seeds needs --seeds");
         Ok(has_ladder)
     }
 
-    /// The variant of a new run, if the released type cannot name it. `diverse` ignores objectives, so added ones make `work`
-    /// the default.
+    /// The variant of a new run, if the released type cannot name it. The default is `work` wherever that can run.
     ///
     /// # Errors
     /// Added objectives that the search would ignore.
     pub(super) fn variant(&self, config: &Config) -> anyhow::Result<Option<&'static Named>> {
         let breeds = self.ladder && !graded::is_scheduled(&config.generator);
-        let prefers_work = self.chooses_variant && breeds && !self.objectives.is_empty();
+        let prefers_work = self.chooses_variant && breeds;
         let named = self.variant.or(prefers_work.then_some(&WORK));
         ensure!(
             self.objectives.is_empty()
