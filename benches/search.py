@@ -21,7 +21,7 @@ from typing import Any
 ROOT = Path(__file__).resolve().parent.parent
 PAIRS = [("cvc5@1.4.2", "z3@5.4.2"), ("z3@5.5.0", "cvc5@1.4.2"), ("z3str3", "cvc4")]
 SEEDS = [1, 2, 3]
-SEARCH_ALONE = ["--no-learn", "--no-confirm", "--no-triage", "--no-hunt"]
+SEARCH_ALONE = ["--variant", "diverse", "--no-learn", "--no-confirm", "--no-triage", "--no-hunt"]
 TRIVIAL = '(declare-fun x () String)\n(assert (= x "a"))\n(check-sat)\n'
 # The preambles of src/solver/executor/preamble.rs: the header, the command, and the blanks behind a script.
 WARM_UP = {

@@ -22,7 +22,7 @@ campaign() {
         "$PROGRAM" fuzz --resume "$run" --jobs 1
     else
         "$PROGRAM" fuzz --target "$target" --reference "$reference" --budget "$budget" --generator "$generator" \
-            --instrumented none --seed 1 --jobs 1 --out "$run"
+            --variant diverse --instrumented none --seed 1 --jobs 1 --out "$run"
     fi
     rm -rf "$out"
     # A run without candidates has no list.

@@ -142,7 +142,7 @@ impl Ladder<'_> {
             target::run((reference, &individual.script), (limit, None), (None, true), interrupt)?;
         let (both, seconds) =
             (timed.answer.is_solved().then(|| [work, work_of(&counters, timed.cpu_seconds)]), timed.cpu_seconds);
-        if timed.answer != Answer::Timeout {
+        if timed.answer.is_solved() || matches!(timed.answer, Answer::Crash(_) | Answer::InvalidModel(_)) {
             referred.get_or_insert(Ok((0, timed, 0.0)));
         }
         Ok((Behaviour::new(both, &run.counters), seconds))

@@ -70,7 +70,7 @@ impl Fuzzer {
         self
     }
 
-    /// The random seed. The default is 0.
+    /// The random seed. The default is 0, or with [`Self::known`] one that those runs did not have.
     pub fn seed(mut self, seed: u64) -> Self {
         self.settings.seed = Some(seed);
         self
@@ -127,7 +127,7 @@ impl Fuzzer {
         self.fuzz(|asked| Course::New(asked.with_defaults(), out.as_ref()))
     }
 
-    /// Goes on with the campaign in the folder `run`. Only when to stop may differ from how it began.
+    /// Resumes the campaign in the folder `run`. Only when to stop may differ from how it began.
     ///
     /// # Errors
     /// As [`run`](Self::run).

@@ -11,6 +11,7 @@ use crate::smtlib::canonical::canonical_hash;
 
 /// The operator of a script of which something known was taken out.
 const NEUTRALISE: &str = "neutralise";
+const SPARE_SLOTS: u32 = 16;
 
 /// The next generation: nobody that the run has seen, each with its own number, in slot order.
 pub(super) fn generation(setup: &Setup<'_>, state: &State) -> Vec<Arc<Individual>> {
@@ -20,6 +21,12 @@ pub(super) fn generation(setup: &Setup<'_>, state: &State) -> Vec<Arc<Individual
     } else {
         fill(&mut next, |_| true);
     }
+    let bred = individuals(std::mem::take(&mut next.bred), setup, state, next.number);
+    if !bred.is_empty() || !state.preset.adapts {
+        return bred;
+    }
+    // The few scripts of a tiny population may all be known ones, and that does not mean that nothing new can be bred.
+    Fresh.fill(&mut next, 0..SPARE_SLOTS);
     individuals(next.bred, setup, state, next.number)
 }
 

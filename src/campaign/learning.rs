@@ -1,4 +1,4 @@
-//! What the search keeps away from: the patterns and the operators of causes that the defect store has.
+//! What the search avoids: the patterns and the operators of causes that the defect store has.
 //!
 //! Patterns and the time that learning took decide what is selected, so each goes into `known.jsonl` with its generation, and is
 //! taken from there when the run is resumed or replayed. Operators decide only what is bred, which is recorded anyway.
@@ -15,7 +15,7 @@ use crate::record::{Lesson, read_lessons};
 use crate::smtlib::parser::{ParseOptions, parse};
 use crate::smtlib::script::Script;
 
-/// How likely a known pattern is taken out of a newborn: some are left, for defects that need it beside something else.
+/// How likely a known pattern is taken out of a new script: some are left, for defects that need it beside something else.
 const TAKEN_OUT: f64 = 0.9;
 /// How likely what only resembles a known pattern is taken out, too, where known patterns are: it differs in literals, widths
 /// or other indices, and is most often the same defect.
@@ -59,7 +59,7 @@ impl Knowledge {
 
     /// How many patterns and causes are kept out.
     pub(super) fn size(&self) -> usize {
-        self.patterns.len() + self.avoided.len()
+        self.patterns.len() + self.avoided.len() + self.reduced.len()
     }
 
     /// Whether a known pattern occurs in a script.
@@ -73,7 +73,7 @@ impl Knowledge {
         self.reduced.iter().any(|it| it.is_subset(&operators)) || self.occurs_in(script)
     }
 
-    /// A newborn as it is bred: without what is known, nearly always; `None` if it stays as it is.
+    /// A new script as it is bred: without what is known, nearly always; `None` if it stays as it is.
     pub(super) fn without(&self, setup: &Setup<'_>, generation: u32, slot: u32, script: &Script) -> Option<Script> {
         let mut rng = rng_for(setup.config.seed ^ STREAM, generation, slot);
         if !chance(&mut rng, TAKEN_OUT) {

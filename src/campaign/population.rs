@@ -1,6 +1,6 @@
 //! The state of the search between two generations.
 
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
 
 use rustc_hash::FxHashSet;
@@ -153,7 +153,7 @@ pub(super) struct State {
     pub(super) added: Vec<Feedback>,
     pub(super) shares: Shares,
     /// The list of small scripts, once it was needed.
-    pub(super) small: Mutex<Option<Small>>,
+    pub(super) small: OnceLock<Mutex<Small>>,
     pub(super) small_skipped: usize,
     /// If the run has one, it makes all scripts.
     pub(super) schedule: Option<Schedule>,
@@ -178,7 +178,7 @@ impl State {
             shares: Shares::of(&preset),
             preset,
             added: Vec::new(),
-            small: Mutex::default(),
+            small: OnceLock::new(),
             small_skipped: screening.small_skipped.into(),
             schedule: screening.scheduled.then(|| Schedule::new(setup, screening.slow_after(setup.config.limit))),
             slow_after: screening.slow_after(setup.config.limit),

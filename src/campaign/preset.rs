@@ -30,11 +30,13 @@ type Sizes = (u32, u32);
 pub(crate) struct Named {
     pub(crate) name: &'static str,
     pub(crate) compares_work: bool,
+    /// It takes one part in so many of the small scripts that `diverse` takes.
+    pub(crate) small_one_in: u32,
     preset: fn(Sizes) -> Preset,
 }
 
 const fn on_work(name: &'static str, preset: fn(Sizes) -> Preset) -> Named {
-    Named { name, compares_work: true, preset }
+    Named { name, compares_work: true, small_one_in: 4, preset }
 }
 
 pub(crate) const WORK: Named = on_work("work", work);
@@ -61,8 +63,8 @@ pub(crate) const NAMED: &[Named] = &[
         preset.sources.remove(0);
         preset
     }),
-    Named { name: "fresh", compares_work: false, preset: |(size, _)| only(&Fresh, size) },
-    Named { name: "smallest", compares_work: false, preset: |(size, _)| only(&Smallest, size) },
+    Named { name: "fresh", compares_work: false, small_one_in: 1, preset: |(size, _)| only(&Fresh, size) },
+    Named { name: "smallest", compares_work: false, small_one_in: 1, preset: |(size, _)| only(&Smallest, size) },
 ];
 
 /// For searches that have no other lead.
@@ -77,7 +79,7 @@ fn work((size, small): Sizes) -> Preset {
             (&Probes { share: 0.05 }, MOST_PROBES),
             (&Neighbours, part(0.45)),
             (&Mutants, part(0.075)),
-            (&Children, part(0.05)),
+            (&Children, part(0.05).max(2)),
             (&Storm, part(0.025)),
             (&Immigrants, part(0.5)),
             (&Extended, part(0.5)),

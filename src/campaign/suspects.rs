@@ -18,8 +18,9 @@ impl Campaign<'_> {
             let evaluated = &known.evaluated;
             let (target, reference) = (&evaluated.observation.target.answer, &evaluated.observation.reference.answer);
             let Some(suspicion) = Suspicion::of(target, reference) else { continue };
-            // The ladder leaves the reference out after a `sat` only if the model holds.
-            if suspicion == Suspicion::UnseenModel && evaluated.observation.reference.is_skipped() {
+            // The ladder leaves the reference out after a `sat` only if the model holds, but for a comparison of work.
+            let is_compared = known.behaviour.work.is_some() && evaluated.individual.generation > 0;
+            if suspicion == Suspicion::UnseenModel && (evaluated.observation.reference.is_skipped() || is_compared) {
                 continue;
             }
             let individual = &evaluated.individual;

@@ -85,7 +85,8 @@ pub struct FuzzArgs {
     pub stagnation: Option<u32>,
     /// How to search. work: NSGA-II on the solvers' own counts of work. diverse: mostly fresh scripts, and the best
     /// script of each set of operators survives. fresh: random scripts. paper (or default): the paper's search; with
-    /// --no-learn, its exact algorithm [default: work]
+    /// --no-learn, its exact algorithm [default: work; diverse for solvers other than Z3, CVC4 and cvc5, and with --seeds,
+    /// --mutators, --crossover, --mutation, --stagnation, --no-ladder or --generator all]
     #[arg(long, value_name = "VARIANT", help_heading = SEARCH)]
     pub variant: Option<Variant>,
     /// The theory of fresh scripts. all shares the budget among all theories; seeds only mutates --seeds
@@ -234,6 +235,8 @@ impl FuzzArgs {
         let (reference, further_references) = added.references(self.config.as_deref())?;
         let ours = self.settings()?;
         let settings = Settings { reference: reference.or(ours.reference.clone()), ..ours }.or(file);
+        let breeds =
+            !added.no_ladder && !settings.generator.as_deref().is_some_and(crate::generator::graded::is_scheduled);
         Ok(Asked {
             settings,
             known: &self.known,
@@ -244,7 +247,7 @@ impl FuzzArgs {
                 variant: if self.variant.is_some() {
                     added.variant
                 } else {
-                    Added::variant_of(self.config.as_deref())?
+                    Added::variant_of(self.config.as_deref().filter(|_| breeds))?
                 },
                 ..ScreeningAsked::default()
             },

@@ -94,7 +94,7 @@ pub struct HuntArgs {
     /// A folder for the findings; must not exist
     #[arg(long, short, value_name = "DIR", required_unless_present_any = ["resume", "print_lists"], help_heading = OUTPUT)]
     pub out: Option<PathBuf>,
-    /// Continue the hunt in DIR; only the stop conditions may change
+    /// Continue the hunt in DIR; only the stop conditions, --jobs, --profiles and --lists may change
     #[arg(long, value_name = "DIR", conflicts_with_all = FIXED_ON_RESUME, help_heading = OUTPUT)]
     pub resume: Option<PathBuf>,
     /// How to reduce findings

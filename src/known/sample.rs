@@ -8,7 +8,6 @@ use crate::generator::{Grammar, Layered, Parameters, Preset, Scope, StringGenera
 use crate::random::{FuzzRng, chance, pick};
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::script::{Command, Declaration, Script};
-use crate::smtlib::signature::table;
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{Head, TermId, Terms};
@@ -142,8 +141,7 @@ impl Sampler {
 
 /// The negation of a predicate, now and then.
 fn negated_at_times(terms: &mut Terms, instance: TermId, rng: &mut FuzzRng) -> TermId {
-    let not = table().resolve("not", &[], &[Sort::BOOL]).ok().filter(|_| chance(rng, NEGATED));
-    not.map_or(instance, |(op, sort)| terms.apply(op, &[instance], sort))
+    chance(rng, NEGATED).then(|| terms.applied("not", &[instance])).flatten().unwrap_or(instance)
 }
 
 /// The variables of a fresh script.

@@ -126,14 +126,11 @@ fn plainer(terms: &mut Terms, term: TermId, operator: &str) -> Option<TermId> {
     match (operator, terms.arguments(term)) {
         ("not", &[inner]) if is(terms, inner, "=") => {
             let arguments = terms.arguments(inner).to_vec();
-            let sorts: Vec<Sort> = arguments.iter().map(|&argument| terms.sort(argument)).collect();
-            let (distinct, sort) = table().resolve("distinct", &[], &sorts).ok().filter(|_| sorts.len() == 2)?;
-            Some(terms.apply(distinct, &arguments, sort))
+            (arguments.len() == 2).then(|| terms.applied("distinct", &arguments))?
         }
         ("xor", &[one, other]) => {
             let inner = if is(terms, other, "true") { one } else { Some(other).filter(|_| is(terms, one, "true"))? };
-            let (not, sort) = table().resolve("not", &[], &[Sort::BOOL]).ok()?;
-            Some(terms.apply(not, &[inner], sort))
+            terms.applied("not", &[inner])
         }
         _ => None,
     }
@@ -153,7 +150,7 @@ fn simpler(draft: &mut Draft, term: TermId) -> Vec<TermId> {
         && one == other
         && *one != Sort::BOOL
     {
-        by.extend(table().resolve("=", &[], &sorts).ok().map(|(equals, _)| terms.apply(equals, &arguments, sort)));
+        by.extend(terms.applied("=", &arguments));
     }
     let shorter = table().exchangeable(op, &indices, &sorts);
     by.extend(

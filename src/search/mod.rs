@@ -11,5 +11,6 @@ mod objectives;
 pub mod single_objective;
 mod variant;
 
+pub(crate) use objectives::dominates;
 pub use objectives::{Measured, Objectives};
 pub use variant::{CoverageObjective, Crowding, Strategy, TimeObjective, UnknownVariant, Variant};

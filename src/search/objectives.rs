@@ -53,7 +53,7 @@ impl AsRef<[f64]> for Objectives {
 }
 
 /// [`Objectives::dominates`] for any number of objectives.
-pub(super) fn dominates<P: AsRef<[f64]>>(one: &P, other: &P) -> bool {
+pub(crate) fn dominates<P: AsRef<[f64]>>(one: &P, other: &P) -> bool {
     let pairs = || one.as_ref().iter().zip(other.as_ref());
     pairs().all(|(mine, theirs)| mine >= theirs) && pairs().any(|(mine, theirs)| mine > theirs)
 }

@@ -89,7 +89,8 @@ fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
 #[test]
 fn the_search_aims_at_the_rewrites_that_the_target_has_lost() {
     let folder = planted(&[]);
-    printed(folder.path(), &format!("fuzz {SOLVERS} --pop 4 --generations 3 --no-confirm --no-hunt --out run"));
+    printed(folder.path(), &format!("fuzz {SOLVERS} --pop 4 --generations 2 --no-confirm --no-hunt --out run"));
+    printed(folder.path(), "fuzz --resume run --generations 4 --no-hunt");
     printed(folder.path(), "fuzz --replay run --out again");
     let [run, again] =
         ["run", "again"].map(|run| fs::read_to_string(folder.path().join(run).join("evaluations.csv")).expect("rows"));

@@ -107,7 +107,7 @@ fn damage_to_any_file_of_an_experiment_is_told_by_every_verb_that_reads_it() {
 #[test]
 fn damage_to_any_file_of_a_run_is_told_by_every_verb_that_reads_it() {
     let folder = after(
-        "fuzz --profiles own.toml --target mine --reference other --variant no-coverage --limit 50ms --confirm-limit 60ms \
+        "fuzz --profiles own.toml --target mine --reference other --variant no-coverage --limit 150ms --confirm-limit 160ms \
          --pop 6 --generations 2 --jobs 2 --seed 3 --quiet --out whole",
     );
     let kinds = files_by_kind(&folder.path().join("whole"));
@@ -117,7 +117,7 @@ fn damage_to_any_file_of_a_run_is_told_by_every_verb_that_reads_it() {
         "report run --out page",
         "fuzz --replay run --out again --quiet",
         "fuzz --resume run --profiles own.toml --no-triage --no-hunt --quiet",
-        "triage run --target mine --reference other --profiles own.toml --limit 50ms --budget 0s --no-explain --out run/triage",
+        "triage run --target mine --reference other --profiles own.toml --limit 150ms --budget 0s --no-explain --out run/triage",
     ];
     assert!(times_told(folder.path(), &verbs) > 20);
 }

@@ -16,6 +16,8 @@ struct Page {
     path: PathBuf,
     /// The language and the text of each fenced block.
     blocks: Vec<(String, String)>,
+    /// Code in running text and tables.
+    spans: Vec<String>,
     links: Vec<String>,
     anchors: BTreeSet<String>,
 }
@@ -44,7 +46,11 @@ fn read(path: &Path) -> Page {
             Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
                 page.links.push(dest_url.to_string());
             }
-            Event::Text(part) | Event::Code(part) => text.push_str(&part),
+            Event::Text(part) => text.push_str(&part),
+            Event::Code(part) => {
+                text.push_str(&part);
+                page.spans.push(part.to_string());
+            }
             Event::End(TagEnd::Heading(_)) => drop(page.anchors.insert(anchor(&text))),
             Event::End(TagEnd::CodeBlock) => {
                 page.blocks.extend(language.take().map(|it| (it.to_string(), text.clone())));
@@ -84,10 +90,43 @@ fn calls(block: &str) -> Vec<Vec<String>> {
     calls
 }
 
+/// The calls of our program in the nightly workflow.
+fn workflow_calls() -> (PathBuf, String) {
+    let path = root().join("docs/nightly.yml");
+    let text = fs::read_to_string(&path).expect("the workflow").replace("\\\n", " ");
+    let lines: Vec<&str> = text.lines().filter(|line| line.trim_start().starts_with(PROGRAM)).collect();
+    assert!(!lines.is_empty());
+    (path, lines.join("\n"))
+}
+
+/// Running text has parts of commands, with placeholders for values, so only the names can be checked.
+#[test]
+fn every_command_in_running_text_has_only_options_that_exist() {
+    let mut program = CommandLine::command();
+    program.build();
+    let (mut wrong, mut count) = (Vec::new(), 0);
+    for page in pages() {
+        for span in &page.spans {
+            let mut words = span.split_whitespace().skip_while(|word| *word == PROGRAM);
+            let Some(mut command) = words.next().and_then(|name| program.find_subcommand(name)) else { continue };
+            for word in words {
+                command = command.find_subcommand(word).unwrap_or(command);
+                let Some(option) = word.trim_matches(['[', ']']).strip_prefix("--") else { continue };
+                let mut known = command.get_subcommands().chain([command]).flat_map(clap::Command::get_arguments);
+                count += 1;
+                if !known.any(|it| it.get_long() == option.split('=').next()) {
+                    wrong.push(format!("{}: {span}", page.path.display()));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty() && count > 30, "{count} options: {wrong:#?}");
+}
+
 #[test]
 fn every_command_of_the_manual_parses() {
     let (mut wrong, mut count) = (Vec::new(), 0);
-    for (page, block) in blocks("sh") {
+    for (page, block) in blocks("sh").into_iter().chain([workflow_calls()]) {
         let checked = Command::new("bash").args(["-n", "-c", &block]).output().expect("bash");
         if !checked.status.success() {
             wrong.push(format!("{}: {}", page.display(), String::from_utf8_lossy(&checked.stderr)));
@@ -116,6 +155,9 @@ fn every_script_of_the_manual_is_read() {
 #[test]
 fn every_block_names_its_language_and_rust_is_from_an_example() {
     assert_eq!(blocks(""), []);
+    for (page, block) in blocks("toml") {
+        assert!(block.parse::<toml::Table>().is_ok(), "{}: {block}", page.display());
+    }
     let examples: Vec<String> = entries("examples").map(|path| fs::read_to_string(path).expect("an example")).collect();
     let squeezed = |text: &str| text.split_whitespace().collect::<String>();
     for (page, block) in blocks("rust") {

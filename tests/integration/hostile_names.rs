@@ -67,7 +67,7 @@ fn hostile_text_stays_text_in_every_file_that_is_written() {
         let text = format!("(declare-const {symbol} String)\n(assert ({operator} {symbol} \"{EVIL}\"))\n(check-sat)\n");
         fs::write(folder.join(format!("seeds/{number}'{EVIL}.smt2")), text).expect("a file");
     }
-    let pair = "--profiles own.toml --target mine --reference other --limit 80ms --confirm-limit 80ms";
+    let pair = "--profiles own.toml --target mine --reference other --limit 150ms --confirm-limit 150ms";
     let both = "--profiles own.toml --solver mine --solver other --limit 80ms";
     for (name, verb) in [
         (

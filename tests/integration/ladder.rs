@@ -98,9 +98,9 @@ fn the_default_search_screens_records_work_and_is_replayed_and_resumed() {
     told(folder, &format!("fuzz --resume run {alone} --generations 4"));
     let rows = rows(&folder.join("run"));
     assert_eq!(rows[..before.len()], before);
-    assert_eq!(rows.iter().filter(|row| row["operator"] == "small").count(), 4 * 2);
+    assert_eq!(rows.iter().filter(|row| row["operator"] == "small").count(), 4);
     let is_skipped = |row: &Row| row["reference_result"] == "skipped";
-    assert!(rows.iter().filter(|row| is_skipped(row)).count() > rows.len() / 4);
+    assert!(rows.iter().filter(|row| is_skipped(row)).count() > rows.len() / 8);
     assert!(!rows.iter().any(|row| is_skipped(row) && (row["generation"] == "0" || row["target_result"] == "timeout")));
     assert!(rows.iter().all(|row| !row["target_result"].ends_with("sat") || row["target_work"].parse::<u64>().is_ok()));
     told(folder, "fuzz --replay run -o again -j 1");

@@ -7,17 +7,42 @@ const ALONE: &str = "--limit 500ms --no-learn --no-confirm --no-triage --no-hunt
 #[test]
 fn the_search_by_work_uses_every_source_and_can_be_resumed_replayed_and_drawn() {
     let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
-    folder.run(&format!(
-        "fuzz --variant work --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --generations 2 --out run"
-    ));
-    assert_eq!(folder.json("fuzz --resume run --generations 4 --no-triage --no-hunt")["variant"], "work");
+    folder.run(&format!("fuzz --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --generations 2 --out run"));
+    assert_eq!(folder.json("fuzz --resume run --generations 8 --no-triage --no-hunt")["variant"], "work");
     let rows = folder.read("run/evaluations.csv");
-    has(&rows, &["target_work,work_ratio,counters", ",crossover", ",mixed,", ",storm,", ",small,"]);
+    has(
+        &rows,
+        &[
+            "target_work,work_ratio,counters",
+            ",crossover",
+            ",mixed,",
+            ",storm,",
+            ",small,",
+            ",extended,",
+            ",extend-lea",
+        ],
+    );
     folder.run("fuzz --replay run --out again");
     assert_eq!(folder.read("again/evaluations.csv"), rows);
     folder.ends(2, "fuzz --resume run --variant fresh");
     folder.run("report run --out page");
     has(&folder.read("page/plots/pareto-space.svg"), &["work ratio", "counters reached"]);
+}
+
+#[test]
+fn options_that_steered_the_released_search_keep_it() {
+    let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
+    let fuzz = format!("fuzz --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --pop 2 --generations 0");
+    let cases = [
+        ("", "work"),
+        ("--config 0/config.toml", "work"),
+        ("--config 0/config.toml --no-ladder", "diverse"),
+        ("--mutators typefuzz", "diverse"),
+        ("--seeds 0/population", "diverse"),
+    ];
+    for (out, (options, variant)) in cases.into_iter().enumerate() {
+        assert_eq!(folder.json(&format!("{fuzz} {options} --out {out}"))["variant"], variant, "{options}");
+    }
 }
 
 #[test]

@@ -20,6 +20,8 @@ const MOST_FRUITLESS: u32 = 24;
 const SLOW_CHILD: u32 = 8;
 /// Slow scripts have no offspring, but the newest fill up to one part in so many of the population, which is the run's result.
 const SLOW_ONE_IN: u32 = 4;
+/// Work ratio, coverage and complexity.
+const OWN_FEEDBACKS: usize = 3;
 
 #[derive(Debug)]
 pub(in crate::campaign) struct Lineages {
@@ -39,11 +41,11 @@ impl Lineages {
             && !state.knowledge.explains(&known.evaluated.individual.script)
     }
 
-    /// What members are compared by: the first feedback, and those that the calling program has added. In three objectives
+    /// What members are compared by: the first feedback, and those that a preset or a program adds. In three objectives
     /// hardly any member dominates another.
     fn merits(&self, known: &Known, point: &Point, state: &State) -> Point {
         let complexity = if self.per_complexity { known.evaluated.complexity.max(1) as f64 } else { 1.0 };
-        [&[point[0] / complexity], &point[state.preset.feedbacks.len()..]].concat()
+        [&[point[0] / complexity], &point[state.preset.feedbacks.len().min(OWN_FEEDBACKS)..]].concat()
     }
 }
 
@@ -58,7 +60,7 @@ impl Scheduler for Lineages {
             }
         }
         let winner = |_| {
-            let by = below(rng, 1 + state.added.len());
+            let by = below(rng, active.first()?.1.len());
             let drawn = (0..TOURNAMENT).filter_map(|_| pick(rng, &active));
             Some(drawn.max_by(|one, other| one.1[by].total_cmp(&other.1[by]))?.0)
         };

@@ -1,9 +1,11 @@
 //! Sources of scripts without parents.
 
 use std::ops::Range;
-use std::sync::PoisonError;
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use super::{Bred, Generation, ScriptSource};
+use crate::campaign::Setup;
+use crate::campaign::population::State;
 use crate::evaluate::individual::Origin;
 use crate::generator::small::Small;
 use crate::operator::local::extend_leaves;
@@ -47,6 +49,11 @@ impl ScriptSource for Immigrants {
     }
 }
 
+fn small_scripts<'a>(setup: &Setup<'_>, state: &'a State) -> MutexGuard<'a, Small> {
+    let small = state.small.get_or_init(|| Mutex::new(Small::new(setup.fragment, setup.config.seed)));
+    small.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
 /// All small scripts, the smallest first, but those with a known defect.
 #[derive(Debug)]
 pub(in crate::campaign) struct Smallest;
@@ -54,9 +61,9 @@ pub(in crate::campaign) struct Smallest;
 impl ScriptSource for Smallest {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let Generation { setup, state, number, .. } = *generation;
-        let mut small = state.small.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut small = small_scripts(setup, state);
         for (slot, place) in slots.clone().zip(state.small_skipped + (number as usize - 1) * slots.len()..) {
-            let script = small.get_or_insert_with(|| Small::new(setup.fragment, setup.config.seed)).nth(place);
+            let script = small.nth(place);
             if let Some(script) = script.filter(|it| !state.knowledge.occurs_in(it)) {
                 generation.add(Bred::new(slot, script, "small"));
             }
@@ -73,15 +80,14 @@ impl ScriptSource for Smallest {
 }
 
 /// Small scripts whose leaves become short concatenations, sums or products. Most reduced defects have this form, and the
-/// enumeration would take days to reach it.
+/// enumeration does not get that far in a run.
 #[derive(Debug)]
 pub(in crate::campaign) struct Extended;
 
 impl ScriptSource for Extended {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let Generation { setup, state, .. } = *generation;
-        let mut small = state.small.lock().unwrap_or_else(PoisonError::into_inner);
-        let small = small.get_or_insert_with(|| Small::new(setup.fragment, setup.config.seed));
+        let mut small = small_scripts(setup, state);
         for slot in slots {
             generation.draw_unexplained(slot, |rng| {
                 let among = 1 << between(rng, EXTENDED_AMONG.0, EXTENDED_AMONG.1);

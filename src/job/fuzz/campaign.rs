@@ -48,7 +48,10 @@ pub(crate) struct Asked<'a> {
 impl Asked<'_> {
     /// With the defaults of a user's new run. A run that is resumed goes on as it began.
     pub(crate) fn with_defaults(mut self) -> Self {
-        self.screening.chooses_variant = self.settings.variant.is_none();
+        let Settings { variant, seeds, mutators, crossover, mutation, stagnation, .. } = &self.settings;
+        // These steer `diverse` as they did in a release, and would have little effect on `work`.
+        let steers = seeds.is_some() || mutators.is_some() || crossover.or(*mutation).is_some() || stagnation.is_some();
+        self.screening.chooses_variant = variant.is_none() && !(steers && self.screening.objectives.is_empty());
         let defaults = self.settings.unless_told();
         Asked { settings: self.settings.or(defaults), ..self }
     }
@@ -123,8 +126,9 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     // Whatever the user got wrong must not leave a folder in the way of the next try, so that it is made last.
     RunDirectory::check_free(out)?;
     let has_ladder = screening.has_ladder(&config)?;
-    let (variant, objectives) = (screening.variant(&config)?, screening.objectives.clone());
     let roles = Roles::find(&config, &screening.further_references, profiles, interrupt)?;
+    let counts_work = [&roles.target, &roles.reference].iter().all(|it| it.statistics_question().is_some());
+    let (variant, objectives) = (screening.variant(&config, counts_work)?, screening.objectives.clone());
     warn_of_inherited_limits(&config, console);
     roles.pin(&mut config);
     config.instrumented = Some(roles.instrumented_name());
@@ -148,8 +152,6 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     let ladder = has_ladder.then(|| bench.calibrated(&config, interrupt)).transpose()?;
     let scheduled = has_ladder && graded::is_scheduled(&config.generator);
     let small_slots = if has_ladder && !scheduled { bench.small_slots(config.population) } else { 0 };
-    // The search by work has extended small scripts too.
-    let small_slots = if variant.is_some_and(|it| it.compares_work) { small_slots.div_ceil(4) } else { small_slots };
     let unknown_counts = has_ladder && store.setting().has_versions;
     let ranks_by_difference = has_ladder && config.variant.needs().reference && !config.variant.is_frugal();
     let screening = Screening {
@@ -157,7 +159,7 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
         objectives: screening.objective_names(),
         compares_work: variant.map_or(ranks_by_difference, |it| it.compares_work),
         further_references,
-        small_slots,
+        small_slots: variant.map_or(small_slots, |it| small_slots.div_ceil(it.small_one_in)),
         small_skipped: earlier.small_scripts,
         scheduled,
         unknown_counts,

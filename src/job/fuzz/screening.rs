@@ -46,24 +46,25 @@ impl ScreeningAsked {
         );
         ensure!(
             has_ladder || self.further_references.is_empty(),
-            "only the ladder of limits asks several references: name one, or use the default variant without --no-ladder"
+            "only the ladder of limits asks several references: name one, or leave out --variant and --no-ladder"
         );
         ensure!(
             has_ladder || generator::logic_of(&config.generator).is_some(),
-            "--generator {} needs the default variant without --no-ladder",
+            "--generator {} needs the variant diverse without --no-ladder",
             config.generator
         );
         ensure!(config.generator != graded::SEEDS || config.seeds.is_some(), "--generator seeds needs --seeds");
         Ok(has_ladder)
     }
 
-    /// The variant of a new run, if the released type cannot name it. The default is `work` wherever that can run.
+    /// The variant of a new run, if the released type cannot name it. The default is `work` where both solvers
+    /// count their work, and where there are added objectives, which `diverse` ignores.
     ///
     /// # Errors
     /// Added objectives that the search would ignore.
-    pub(super) fn variant(&self, config: &Config) -> anyhow::Result<Option<&'static Named>> {
+    pub(super) fn variant(&self, config: &Config, counts_work: bool) -> anyhow::Result<Option<&'static Named>> {
         let breeds = self.ladder && !graded::is_scheduled(&config.generator);
-        let prefers_work = self.chooses_variant && breeds;
+        let prefers_work = self.chooses_variant && breeds && (counts_work || !self.objectives.is_empty());
         let named = self.variant.or(prefers_work.then_some(&WORK));
         ensure!(
             self.objectives.is_empty()

@@ -60,7 +60,12 @@ pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
                 "<p class=\"missing\">It was not recorded: the run was killed before it wrote environment.json.</p>",
             );
         }
-        out.push_str("<p>Configuration (config.toml); <code>mulstringfuzz fuzz --config config.toml --out NEW</code> runs it again:</p>");
+        let variant =
+            run.screening.variant.as_ref().map(|it| format!(" --variant {}", escape(&quote(it)))).unwrap_or_default();
+        let _ = write!(
+            out,
+            "<p>Configuration (config.toml); <code>mulstringfuzz fuzz --config config.toml{variant} --out NEW</code> runs it again:</p>"
+        );
         copyable(out, "toml", &escape(&run.config_text));
         if !run.screening.further_references.is_empty() {
             let all = std::iter::once(&run.config.reference).chain(&run.screening.further_references);

@@ -8,6 +8,7 @@ use crate::report::figure::scale::{Scale, short};
 use crate::report::figure::space::{self, SpacePoint};
 use crate::report::figure::{Data, Figure};
 use crate::report::study::{Run, Study};
+use crate::search::dominates;
 
 /// A member of a front, or of a population.
 struct Point {
@@ -74,6 +75,7 @@ pub(super) fn figures(study: &Study) -> Vec<Figure> {
         },
         data: data.clone(),
     };
+    let by_work = measured == Axes::WorkAndCounters;
     let rest = if study.compares() { "" } else { " Small dots are the rest of the population." };
     let flat = |what: &str| {
         if measured == Axes::Time {
@@ -98,13 +100,13 @@ pub(super) fn figures(study: &Study) -> Vec<Figure> {
         ),
         figure(
             "pareto-time-lines",
-            "Front: time against coverage",
+            if by_work { "Front: work against coverage" } else { "Front: time against coverage" },
             flat("Upper right is best: slow for the target, and much of its code runs."),
             Some((0, 1)),
         ),
         figure(
             "pareto-time-complexity",
-            "Front: time against complexity",
+            if by_work { "Front: work against complexity" } else { "Front: time against complexity" },
             flat("Lower right is best: slow for the target, and small enough to read."),
             Some((0, 2)),
         ),
@@ -171,10 +173,8 @@ fn member(arm: usize, run: &Run, id: u32, axes: Axes) -> Option<Point> {
 /// dominates in the three objectives that are drawn.
 fn front(run: &Run, members: &[Point]) -> Vec<bool> {
     let recorded = |member: &Point| run.front.iter().any(|row| row.id == member.id);
-    let dominates = |one: &[f64; 3], other: &[f64; 3]| {
-        one[0] >= other[0] && one[1] >= other[1] && one[2] <= other[2] && one != other
-    };
-    let dominated = |member: &Point| members.iter().any(|other| dominates(&other.objectives, &member.objectives));
+    let maximised = |&Point { objectives: [time, coverage, complexity], .. }: &Point| [time, coverage, -complexity];
+    let dominated = |member: &Point| members.iter().any(|other| dominates(&maximised(other), &maximised(member)));
     members
         .iter()
         .map(|member| {

@@ -1,6 +1,5 @@
 //! Numbers: literals, what solvers read as literals, and integers where reals are wanted.
 
-use super::super::signature::table;
 use super::super::sort::Sort;
 use super::super::term::{Head, LiteralKind, TermId};
 use super::Parser;
@@ -24,10 +23,7 @@ impl Parser<'_> {
             let number = self.number(digits, LiteralKind::Numeral);
             self.real(number)
         });
-        match table().resolve("/", &[], &[Sort::REAL; 2]) {
-            Ok((op, sort)) => self.terms.apply(op, &numbers, sort),
-            Err(_) => numbers[0],
-        }
+        self.terms.applied("/", &numbers).unwrap_or(numbers[0])
     }
 
     /// `-5`, `-2.5` and `-3/8`, which Z3 or cvc5 read as numbers, are applications of `-`.
@@ -39,8 +35,7 @@ impl Parser<'_> {
             && is_natural(denominator)
         {
             let number = self.rational(digits);
-            let (op, sort) = table().resolve("-", &[], &[Sort::REAL]).ok()?;
-            return Some(self.terms.apply(op, &[number], sort));
+            return self.terms.applied("-", &[number]);
         }
         let (whole, fraction) = digits.split_once('.').unwrap_or((digits, "0"));
         if !is_natural(whole) || !is_natural(fraction) {
@@ -48,9 +43,7 @@ impl Parser<'_> {
         }
         let kind = if digits.contains('.') { LiteralKind::Decimal } else { LiteralKind::Numeral };
         let number = self.number(digits, kind);
-        let sort = self.terms.sort(number);
-        let (op, sort) = table().resolve("-", &[], &[sort]).ok()?;
-        Some(self.terms.apply(op, &[number], sort))
+        self.terms.applied("-", &[number])
     }
 
     /// An integer term as a real one: a numeral becomes a decimal, and so do the numerals of a constant expression
@@ -69,19 +62,13 @@ impl Parser<'_> {
                     Head::Literal(_) => self.real(argument),
                     _ => return self.through_to_real(term),
                 };
-                match table().resolve("-", &[], &[Sort::REAL]) {
-                    Ok((op, sort)) => self.terms.apply(op, &[negated], sort),
-                    Err(_) => self.through_to_real(term),
-                }
+                self.terms.applied("-", &[negated]).unwrap_or_else(|| self.through_to_real(term))
             }
             _ => self.through_to_real(term),
         }
     }
 
     fn through_to_real(&mut self, term: TermId) -> TermId {
-        match table().resolve("to_real", &[], &[Sort::INT]) {
-            Ok((op, sort)) => self.terms.apply(op, &[term], sort),
-            Err(_) => term,
-        }
+        self.terms.applied("to_real", &[term]).unwrap_or(term)
     }
 }
