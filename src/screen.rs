@@ -41,7 +41,7 @@ pub(crate) struct Ladder<'a> {
     pub(crate) references: &'a References,
     pub(crate) rungs: Rungs,
     /// Whether the reference is another version of the target. It is then asked where the target gives up, and their counts
-    /// of work can be compared however small they are.
+    /// of work are in the same units, so smaller ones can be compared.
     pub(crate) has_versions: bool,
     /// Whether the search needs the counters of both solvers, also of a script that the target answers quickly.
     pub(crate) compares_work: bool,

@@ -1,13 +1,14 @@
 //! The variants of the search. Each is a preset of script sources, feedbacks and a scheduler.
 
 use super::feedback::{COVERAGE, Feedback, RUNTIME_DIFFERENCE, SIMPLICITY, TARGET_TIME, WORK_DIFFERENCE};
+use super::mutators::MIXED;
 use super::scheduler::{Crowded, Elites, Lineages, Nsga2, Scheduler, Slowest};
 use super::sources::{
-    Children, Extended, Fresh, Immigrants, Mutants, Neighbours, Probes, ScriptSource, Smallest, Storm, Stringbreak,
-    Theories,
+    Children, Extended, Fresh, Immigrants, Mutants, Probes, ScriptSource, Smallest, Storm, Stringbreak, Theories,
 };
 use crate::config::{Config, Screening};
 use crate::defects::MOST_PROBES;
+use crate::operator::local::LOCAL;
 use crate::search::{Crowding, Strategy, TimeObjective, Variant};
 
 #[derive(Debug)]
@@ -77,8 +78,8 @@ fn work((size, small): Sizes) -> Preset {
     Preset {
         sources: vec![
             (&Probes { share: 0.05 }, MOST_PROBES),
-            (&Neighbours, part(0.45)),
-            (&Mutants, part(0.075)),
+            (&Mutants(&LOCAL), part(0.45)),
+            (&Mutants(&MIXED), part(0.075)),
             (&Children, part(0.05).max(2)),
             (&Storm, part(0.025)),
             (&Immigrants, part(0.5)),

@@ -5,7 +5,7 @@ mod generated;
 
 use std::ops::Range;
 
-pub(super) use derived::{Children, Mutants, Neighbours, Storm, Stringbreak};
+pub(super) use derived::{Children, Mutants, Storm, Stringbreak};
 pub(super) use generated::{Extended, Fresh, Immigrants, Probes, Smallest, Theories};
 
 use super::Setup;

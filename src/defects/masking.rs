@@ -14,12 +14,7 @@ const MOST_GROUPED: usize = 100;
 
 /// The script with these terms of its assertions replaced.
 pub(super) fn replaced(mut script: Script, by: &FxHashMap<TermId, TermId>) -> Script {
-    let Script { commands, terms } = &mut script;
-    for command in commands {
-        if let Command::Assert(root) = command {
-            *root = terms.substitute(*root, |_, term| by.get(&term).copied());
-        }
-    }
+    script.substitute_in_assertions(|term| by.get(&term).copied());
     tidy(&mut script);
     script.compacted()
 }

@@ -72,11 +72,7 @@ pub(crate) fn extend_leaves(script: &mut Script, count: u32, literals: &[TermId]
 fn instantiate(script: &mut Script, rng: &mut FuzzRng) -> Option<()> {
     let variable = drawn(script, is_variable, rng)?;
     let by = extended(script, variable, rng)?;
-    for command in &mut script.commands {
-        if let Command::Assert(root) = command {
-            *root = script.terms.substitute(*root, |_, term| (term == variable).then_some(by));
-        }
-    }
+    script.substitute_in_assertions(|term| (term == variable).then_some(by));
     Some(())
 }
 

@@ -130,6 +130,15 @@ impl Script {
         })
     }
 
+    /// Replaces each term of the assertions for which `by` has another.
+    pub(crate) fn substitute_in_assertions(&mut self, by: impl Fn(TermId) -> Option<TermId>) {
+        for command in &mut self.commands {
+            if let Command::Assert(root) = command {
+                *root = self.terms.substitute(*root, |_, term| by(term));
+            }
+        }
+    }
+
     /// The declared functions, in order.
     pub fn declarations(&self) -> impl Iterator<Item = &Declaration> + '_ {
         self.commands.iter().filter_map(|command| match command {

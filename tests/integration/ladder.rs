@@ -87,20 +87,23 @@ fn a_forked_solver_prints_what_a_new_process_prints() {
 }
 
 #[test]
-fn the_default_search_screens_records_work_and_is_replayed_and_resumed() {
+fn a_search_with_a_ladder_screens_records_work_and_is_replayed_and_resumed() {
     let folder = tempfile::tempdir().expect("a folder");
     let (folder, alone) = (folder.path(), "--no-triage --no-hunt --no-confirm");
     let _installed = [solver("z3@5.4.1"), solver("cvc4")];
-    let said = told(folder, &format!("fuzz --target z3@5.4.1 {alone} --no-learn --pop 8 --generations 2 -j 2 -o run"));
+    let said = told(
+        folder,
+        &format!("fuzz --variant diverse --target z3@5.4.1 {alone} --no-learn --pop 8 --generations 2 -j 2 -o run"),
+    );
     assert_eq!(said.matches("gets no fork server").count(), 1, "{said}");
     assert!(said.contains("cvc4 gets no fork server, so each run is a new process: it is linked statically"), "{said}");
     let before = rows(&folder.join("run"));
     told(folder, &format!("fuzz --resume run {alone} --generations 4"));
     let rows = rows(&folder.join("run"));
     assert_eq!(rows[..before.len()], before);
-    assert_eq!(rows.iter().filter(|row| row["operator"] == "small").count(), 4);
+    assert_eq!(rows.iter().filter(|row| row["operator"] == "small").count(), 4 * 2);
     let is_skipped = |row: &Row| row["reference_result"] == "skipped";
-    assert!(rows.iter().filter(|row| is_skipped(row)).count() > rows.len() / 8);
+    assert!(rows.iter().filter(|row| is_skipped(row)).count() > rows.len() / 4);
     assert!(!rows.iter().any(|row| is_skipped(row) && (row["generation"] == "0" || row["target_result"] == "timeout")));
     assert!(rows.iter().all(|row| !row["target_result"].ends_with("sat") || row["target_work"].parse::<u64>().is_ok()));
     told(folder, "fuzz --replay run -o again -j 1");

@@ -6,8 +6,7 @@ use super::{Bred, Generation, ScriptSource};
 use crate::campaign::mutators;
 use crate::evaluate::individual::{Individual, Origin};
 use crate::operator::Context;
-use crate::operator::local::LOCAL;
-use crate::operator::mutation::mutate_once;
+use crate::operator::mutation::{Mutator, mutate_once};
 use crate::operator::offspring::{Variation, offspring};
 use crate::operator::storm::assignment::Assignments;
 use crate::operator::storm::{Bounds, Pools, prepared};
@@ -23,7 +22,7 @@ impl<'a> Generation<'a> {
         Context { fragment: self.setup.fragment, grammar: self.setup.grammar }
     }
 
-    pub(super) fn parents(&self, slots: &Range<u32>) -> Vec<&'a Individual> {
+    fn parents(&self, slots: &Range<u32>) -> Vec<&'a Individual> {
         // No individual has such a slot.
         let (state, rng) = (self.state, &mut self.rng(u32::MAX - 2 * slots.start));
         let chosen = state.preset.scheduler.parents(state, self.setup.config, slots.len(), rng);
@@ -97,25 +96,14 @@ impl ScriptSource for Stringbreak {
     }
 }
 
-/// Mutants that have only their parent's variables and literals.
+/// Parents after one of these mutations.
 #[derive(Debug)]
-pub(in crate::campaign) struct Neighbours;
-
-impl ScriptSource for Neighbours {
-    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
-        let context = generation.context();
-        generation.mutate(slots, |script, rng| mutate_once(script, &LOCAL, rng, &context));
-    }
-}
-
-/// Type-aware mutants, as `TypeFuzz` and `OpFuzz` make them.
-#[derive(Debug)]
-pub(in crate::campaign) struct Mutants;
+pub(in crate::campaign) struct Mutants(pub(in crate::campaign) &'static [&'static dyn Mutator]);
 
 impl ScriptSource for Mutants {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let context = generation.context();
-        generation.mutate(slots, |script, rng| mutate_once(script, &mutators::MIXED, rng, &context));
+        generation.mutate(slots, |script, rng| mutate_once(script, self.0, rng, &context));
     }
 }
 

@@ -51,15 +51,14 @@ pub(super) fn term(sort: Sort, terms: &mut Terms, rng: &mut FuzzRng) -> Option<T
     if sort != Sort::REGLAN {
         return Some(value(sort, rng)?.term(terms));
     }
-    let apply = |name: &str, arguments: &[TermId], terms: &mut Terms| terms.applied(name, arguments);
     match below(rng, 8) {
-        0 => apply("re.none", &[], terms),
-        1 => apply("re.all", &[], terms),
-        2 => apply("re.allchar", &[], terms),
+        0 => terms.applied("re.none", &[]),
+        1 => terms.applied("re.all", &[]),
+        2 => terms.applied("re.allchar", &[]),
         3 | 4 => character_range(terms, rng),
         _ => {
             let text = value(Sort::STRING, rng)?.term(terms);
-            apply("str.to_re", &[text], terms)
+            terms.applied("str.to_re", &[text])
         }
     }
 }

@@ -9,7 +9,7 @@ use crate::known::sample::Sampler;
 use crate::operator::declarations::{fresh_variable, taken_names};
 use crate::oracle::OracleError;
 use crate::random::FuzzRng;
-use crate::smtlib::script::{Command, Script};
+use crate::smtlib::script::Script;
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{Head, Parts, TermId, Terms};
@@ -180,12 +180,7 @@ impl Study<'_> {
             Spot::At(path) => replaced(&mut script.terms, self.root, path, new),
             Spot::Everywhere(term) => script.terms.substitute(self.root, |_, each| (each == *term).then_some(new)),
         };
-        let Script { commands, terms } = &mut script;
-        for command in commands.iter_mut() {
-            if let Command::Assert(root) = command {
-                *root = terms.substitute(*root, |_, term| (term == self.root).then_some(replacement));
-            }
-        }
+        script.substitute_in_assertions(|term| (term == self.root).then_some(replacement));
         Some((script, replacement))
     }
 
