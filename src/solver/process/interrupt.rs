@@ -64,6 +64,10 @@ impl Interrupt {
     /// does not set this one, so that [`is_set`](Interrupt::is_set) here tells the user's wish from the deadline.
     pub fn until<T>(&self, deadline: Option<Instant>, work: impl FnOnce(&Interrupt) -> T) -> T {
         let halt = Interrupt::new();
+        // Quick work would end before the watcher's first look.
+        if self.is_set() {
+            halt.set();
+        }
         let done = AtomicBool::new(false);
         std::thread::scope(|scope| {
             let watcher = scope.spawn(|| {

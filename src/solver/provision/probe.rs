@@ -78,7 +78,8 @@ fn expect(
 ) -> Result<Run, ProvisionError> {
     let (answer, run) = solver.solve_with(text, &Limits::cpu(LIMIT), interrupt, options)?;
     match answer {
-        Answer::Interrupted => Err(ProvisionError::InterruptedProbe),
+        // A quick solver ends before its run looks at the interrupt.
+        _ if interrupt.is_set() => Err(ProvisionError::InterruptedProbe),
         answer if answer == *expected => Ok(run),
         answer => Err(unhealthy(solver, what, &answer.to_string())),
     }
