@@ -10,6 +10,7 @@ use std::time::Duration;
 pub(crate) use added::Added;
 use anyhow::Context;
 
+use crate::campaign::preset::named;
 use crate::config::{
     ConfirmSettings, CoverageMode, CoverageSettings, Mutators, ObserveSettings, Rescore, Settings, TraceSettings,
     parse_duration,
@@ -231,12 +232,14 @@ impl FuzzArgs {
     }
 
     fn asked(&self, added: &Added) -> anyhow::Result<Asked<'_>> {
-        let file = self.config.as_deref().map(Settings::read).transpose()?.unwrap_or_default();
+        let read = |path| Settings::read_with_variant(path, named);
+        let (file, variant_in_file) = self.config.as_deref().map(read).transpose()?.unwrap_or_default();
         let (reference, further_references) = added.references(self.config.as_deref())?;
         let ours = self.settings()?;
         let settings = Settings { reference: reference.or(ours.reference.clone()), ..ours }.or(file);
-        let breeds =
-            !added.no_ladder && !settings.generator.as_deref().is_some_and(crate::generator::graded::is_scheduled);
+        let keeps_variant = settings.variant == Some(Variant::Diverse)
+            && !added.no_ladder
+            && !settings.generator.as_deref().is_some_and(generator::graded::is_scheduled);
         Ok(Asked {
             settings,
             known: &self.known,
@@ -247,7 +250,7 @@ impl FuzzArgs {
                 variant: if self.variant.is_some() {
                     added.variant
                 } else {
-                    Added::variant_of(self.config.as_deref().filter(|_| breeds))?
+                    variant_in_file.or(Added::variant_of(self.config.as_deref().filter(|_| keeps_variant))?)
                 },
                 ..ScreeningAsked::default()
             },

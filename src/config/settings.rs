@@ -129,12 +129,29 @@ impl Settings {
     /// # Errors
     /// [`ConfigError::Read`] and [`ConfigError::Parse`].
     pub fn read(path: &Path) -> Result<Self, ConfigError> {
-        let text =
+        Ok(Self::read_with_variant(path, |_| None::<()>)?.0)
+    }
+
+    /// The same for a file whose `variant` may be one that only `named` knows. The settings then say `diverse`.
+    pub(crate) fn read_with_variant<T>(
+        path: &Path,
+        named: impl FnOnce(&str) -> Option<T>,
+    ) -> Result<(Self, Option<T>), ConfigError> {
+        #[derive(Deserialize)]
+        struct Key {
+            variant: toml::Spanned<String>,
+        }
+
+        let mut text =
             crate::text::read_settings(path).map_err(|source| ConfigError::Read { path: path.to_owned(), source })?;
+        // The text is changed, and not a parsed table, so that errors keep their line numbers.
+        let variant = toml::from_str(&text).ok().and_then(|Key { variant }| {
+            named(variant.get_ref()).inspect(|_| text.replace_range(variant.span(), "\"diverse\""))
+        });
         let mut settings: Settings = toml::from_str(&text)
             .map_err(|source| ConfigError::Parse { path: path.to_owned(), source: Box::new(source) })?;
         settings.relative_to(path.parent().unwrap_or(Path::new("")));
-        Ok(settings)
+        Ok((settings, variant))
     }
 
     /// Makes relative paths relative to `folder`, and absolute: a configuration is read again from the run directory, and

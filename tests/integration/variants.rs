@@ -25,6 +25,7 @@ fn the_search_by_work_uses_every_source_and_can_be_resumed_replayed_and_drawn() 
     folder.run("fuzz --replay run --out again");
     assert_eq!(folder.read("again/evaluations.csv"), rows);
     folder.ends(2, "fuzz --resume run --variant fresh");
+    has(&folder.run("fuzz --resume run --variant diverse --no-triage --no-hunt"), &["variant work and keeps it"]);
     folder.run("report run --out page");
     has(&folder.read("page/plots/pareto-space.svg"), &["work ratio", "counters reached"]);
 }
@@ -33,10 +34,13 @@ fn the_search_by_work_uses_every_source_and_can_be_resumed_replayed_and_drawn() 
 fn options_that_steered_the_released_search_keep_it() {
     let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
     let fuzz = format!("fuzz --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --pop 2 --generations 0");
+    folder.write("fresh.toml", "\u{feff}# A control\r\nvariant = 'fresh'\r\n");
     let cases = [
         ("", "work"),
         ("--config 0/config.toml", "work"),
         ("--config 0/config.toml --no-ladder", "diverse"),
+        ("--config fresh.toml", "fresh"),
+        ("--config fresh.toml --variant diverse", "diverse"),
         ("--mutators typefuzz", "diverse"),
         ("--seeds 0/population", "diverse"),
     ];

@@ -213,11 +213,16 @@ pub(crate) fn resume(
 ) -> anyhow::Result<Report> {
     let Asked { settings, screening, profiles, jobs, reserve, .. } = asked;
     let (before, environment) = recorded(root)?;
+    let asks_released_variant = settings.variant.is_some() && screening.variant.is_none();
     let config = settings.resuming(&before)?;
     load_theories(&config)?;
     let directory = RunDirectory::open(root)?;
     let as_begun = read_screening(root)?;
     screening.check_same_as(&as_begun)?;
+    // This is no error, because `diverse` was the name of a release's default.
+    if asks_released_variant && let Some(name) = &as_begun.variant {
+        console.say(&format!("warning: the run began with the variant {name} and keeps it; diverse needs a new run"));
+    }
     screening.check_objectives(&as_begun)?;
     let roles = Roles::find(&config, &as_begun.further_references, profiles, interrupt)?;
     warn_of_inherited_limits(&config, console);
