@@ -16,6 +16,16 @@ pub(crate) struct Trials {
     pub(crate) runs: Vec<Vec<f64>>,
 }
 
+/// The runs of each search on all arms together; none if there is only one arm.
+fn pooled(all: &[Trials]) -> Vec<Trials> {
+    let of_search = |first: &Trials| {
+        let runs = all.iter().filter(|it| it.search == first.search).flat_map(|it| it.runs.clone()).collect();
+        Trials { arm: "(all)".to_owned(), search: first.search.clone(), runs }
+    };
+    let searches = all.iter().position(|it| it.arm != all[0].arm).unwrap_or(0);
+    all[..searches].iter().map(of_search).collect()
+}
+
 /// Each search beside the first one of its arm. A run without a cause counts as the whole `budget`.
 pub(crate) fn table(all: &[Trials], budget: f64) -> String {
     let firsts =
@@ -24,7 +34,7 @@ pub(crate) fn table(all: &[Trials], budget: f64) -> String {
         "| arm | search | runs with a cause | mean causes | median s to the first | of the baseline's | A12 |\n\
         | --- | --- | ---: | ---: | ---: | ---: | ---: |\n"
             .to_owned();
-    for arm in all.chunk_by(|one, other| one.arm == other.arm) {
+    for arm in [all, &pooled(all)].concat().chunk_by(|one, other| one.arm == other.arm) {
         let baseline = firsts(&arm[0]);
         for trials @ Trials { arm, search, runs } in arm {
             let (ours, counts) = (firsts(trials), runs.iter().map(|run| run.len() as f64).collect::<Vec<_>>());
@@ -55,5 +65,14 @@ mod tests {
         );
         assert!(text.contains("`fresh` | 1 of 2 | 0.5 | > 40.0 | 1.00 | 0.50 |"), "{text}");
         assert!(text.contains("`work` | 2 of 2 | 1.5 | 20.0 | 0.50 | 0.75 |"), "{text}");
+        assert!(!text.contains("(all)"), "{text}");
+    }
+
+    #[test]
+    fn several_arms_are_also_pooled() {
+        let all = [("a", "fresh", 10.0), ("a", "work", 2.0), ("b", "fresh", 30.0), ("b", "work", 18.0)]
+            .map(|(arm, search, seconds)| Trials { arm: arm.into(), search: search.into(), runs: vec![vec![seconds]] });
+        let text = table(&all, 60.0);
+        assert!(text.ends_with("| `(all)` | `work` | 2 of 2 | 1.0 | 10.0 | 0.50 | 0.75 |\n"), "{text}");
     }
 }
