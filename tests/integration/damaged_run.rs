@@ -33,7 +33,7 @@ fn files_by_kind(root: &Path) -> BTreeMap<String, PathBuf> {
             let name = path.strip_prefix(root).expect("it is below").to_string_lossy().into_owned();
             let parts = name.split('/').map(|part| {
                 let stem = part.split('.').next().unwrap_or_default();
-                let is_number = stem.len() > 2 && stem.bytes().all(|byte| byte.is_ascii_hexdigit());
+                let is_number = stem.len() > 2 && stem.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
                 if is_number { part.replacen(stem, "#", 1) } else { part.to_owned() }
             });
             let kind = parts.collect::<Vec<_>>().join("/");
