@@ -5,6 +5,7 @@
 #   scripts/results.sh [NAME [SCALE [FOLDER [further options of `experiment run`]]]]
 #
 # The defaults are table1, the scale that results/NAME has (else evening), and results/NAME.
+# MULSTRINGFUZZ names the program; the default is a release build.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 name=${1:-table1}
@@ -23,8 +24,8 @@ if grep -q '^[^#]*minimise-with.*ddsmt' "experiments/$name.toml" && ! command -v
     exit 1
 fi
 scripts/requirements.sh
-cargo build --release --locked
-program=${CARGO_TARGET_DIR:-target}/release/mulstringfuzz
+[ -n "${MULSTRINGFUZZ:-}" ] || cargo build --release --locked
+program=${MULSTRINGFUZZ:-${CARGO_TARGET_DIR:-target}/release/mulstringfuzz}
 "$program" setup
 "$program" experiment run "experiments/$name.toml" --scale "$scale" --out "$runs" "$@"
 "$program" experiment tables --out "$runs" >/dev/null

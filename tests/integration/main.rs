@@ -38,6 +38,7 @@ mod launchers;
 mod library;
 mod lost_stderr;
 mod operator_properties;
+mod overnight_real;
 mod reduce_real;
 mod releases;
 mod report;

@@ -1,0 +1,98 @@
+#!/usr/bin/env bash
+# Takes experiments/overnight.toml from one machine to the next, and measures its timeouts at the paper's limit.
+# results/overnight/README.md has the order of the commands.
+#
+#   scripts/overnight.sh restore           unpacks the stored runs that runs/overnight-workstation lacks
+#   scripts/overnight.sh store             packs each run whose search is over into results/overnight/runs
+#   scripts/overnight.sh long ARM [LIMIT]  runs three timeouts of the arm's first result set for LIMIT (default 2400s)
+#
+# MULSTRINGFUZZ names the program; the default is a release build.
+set -euo pipefail
+shopt -s nullglob
+cd "$(dirname "$0")/.."
+experiment=runs/overnight-workstation
+results=results/overnight
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+
+fail() {
+    echo "overnight.sh: $1" >&2
+    exit 2
+}
+
+find_program() {
+    [ -n "${MULSTRINGFUZZ:-}" ] || cargo build --release --locked
+    program=${MULSTRINGFUZZ:-${CARGO_TARGET_DIR:-target}/release/mulstringfuzz}
+}
+
+# Prints ARM/NNN of each run that is in one of these phases, and in which no process works.
+runs_in() {
+    "$program" experiment status "$experiment" --json | python3 -c '
+import json, sys
+for run in json.load(sys.stdin)["runs"]:
+    if run["phase"] in sys.argv and not run["running"]:
+        print("{arm}/{repeat:03}".format(**run))' "$@"
+}
+
+restore() {
+    mkdir -p "$experiment/runs"
+    [ -f "$experiment/experiment.toml" ] || cp "$results/format" "$results/experiment.toml" "$experiment/"
+    for archive in "$results"/runs/*/*.tar.gz; do
+        run=${archive#"$results"/}
+        run=$experiment/${run%.tar.gz}
+        [ ! -e "$run" ] || continue
+        mkdir -p "$experiment/unpacking" "$(dirname "$run")"
+        tar -xzf "$archive" -C "$experiment/unpacking"
+        mv "$experiment/unpacking" "$run"
+        echo "restored $run"
+    done
+}
+
+store() {
+    runs=$(runs_in measuring triaging finished)
+    [ -n "$runs" ] || fail "no search in $experiment is over, or a process still works there"
+    for run in $runs; do
+        copy=$scratch/$run archive=$results/runs/$run.tar.gz
+        mkdir -p "$copy" "$(dirname "$archive")"
+        # Only a search that goes on needs the observations, which are tens of megabytes.
+        tar -c -C "$experiment/runs/$run" --exclude={./observations,./checkpoint,./coverage.info,./log.jsonl} . | tar -x -C "$copy"
+        # The paths and dates of the programs hold on this machine only.
+        sed -i -E 's|"/[^"]*/([^"/]*)"|"\1"|; s|("modified_at": )[0-9]+|\1null|' "$copy/environment.json"
+        # Equal runs give equal bytes, so that git keeps each once.
+        tar -c -C "$copy" --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner . | gzip -9n >"$archive.new"
+        mv "$archive.new" "$archive"
+        echo "stored $archive"
+    done
+    cp "$experiment/format" "$experiment/experiment.toml" "$results/"
+}
+
+long() {
+    local arm=$1 limit=$2 run=$experiment/runs/$1/001
+    runs=$(runs_in triaging finished)
+    grep -qxF "$arm/001" <<<"$runs" || fail "the result set of $run is not measured, or a process still works there"
+    mapfile -t ids < <(awk -F, '$3 == "timeout" { printf "%06d\n", $1 }' "$run/result_set.csv" | sort)
+    [ ${#ids[@]} != 0 ] || fail "the result set of $run has no timeout"
+    mkdir -p "$results/long"
+    # The oldest, the middle one and the newest: nothing that is measured affects the choice.
+    for id in "${ids[0]}" "${ids[${#ids[@]} / 2]}" "${ids[-1]}"; do
+        table=$results/long/$arm-$id-$limit.csv
+        if [ ! -f "$table" ]; then
+            "$program" matrix "$run/population/$id.smt2" --solver z3str3 --limit "$limit" --quiet --out "$scratch/$id" >/dev/null
+            cp "$scratch/$id/matrix.csv" "$table"
+        fi
+        tail -n 1 "$table"
+    done
+}
+
+case ${1:-}:$# in
+restore:1) restore ;;
+store:1)
+    find_program
+    store
+    ;;
+long:[23])
+    find_program
+    long "$2" "${3:-2400s}"
+    ;;
+*) fail "expected restore, store, or long ARM [LIMIT]" ;;
+esac

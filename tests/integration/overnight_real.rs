@@ -1,0 +1,42 @@
+//! `scripts/overnight.sh`, on a tiny experiment in the place of the real one.
+
+use std::fs;
+use std::process::Command;
+
+use crate::support::folder::{Folder, has};
+
+const OUT: &str = "runs/overnight-workstation";
+const TINY: &str = r#"
+title = "Tiny"
+baseline = "default"
+compute = ["results", "solved", "fronts"]
+settings = { instrumented = "none", variant = "no-coverage", population = 4, generations = 1, limit = "200ms" }
+scale.workstation = { repeats = 1, measure-limit = "200ms" }
+arm = [{ name = "default" }]
+"#;
+
+#[test]
+fn a_stored_run_gives_the_same_tables_and_can_be_continued() {
+    let folder = Folder::new("", &["z3str3", "cvc4"]);
+    folder.write("scripts/overnight.sh", include_str!("../../scripts/overnight.sh"));
+    folder.write("tiny.toml", TINY);
+    let script = |step: &str| {
+        let mut bash = Command::new("bash");
+        bash.arg(folder.path("scripts/overnight.sh")).env("MULSTRINGFUZZ", env!("CARGO_BIN_EXE_mulstringfuzz"));
+        let output = bash.arg(step).output().expect("bash");
+        assert!(output.status.success(), "{step}: {}", String::from_utf8_lossy(&output.stderr));
+    };
+    folder.run(&format!("experiment run tiny.toml --out {OUT}"));
+    let tables = folder.run(&format!("experiment tables {OUT}"));
+    script("store");
+    fs::remove_dir_all(folder.path("runs")).expect("a folder");
+    script("restore");
+    assert_eq!(folder.run(&format!("experiment tables {OUT}")), tables);
+    has(&folder.read(&format!("{OUT}/runs/default/001/environment.json")), &[r#""executable": "z3""#]);
+
+    let results = format!("{OUT}/runs/default/001/result_set.csv");
+    let rows = folder.read(&results).lines().count();
+    fs::remove_file(folder.path(&results)).expect("a file");
+    folder.run(&format!("experiment run tiny.toml --out {OUT}"));
+    assert_eq!(folder.read(&results).lines().count(), rows);
+}
