@@ -8,7 +8,7 @@ use anyhow::Context as _;
 use super::closing::close_scripts;
 use crate::evaluate::written::with_old_regexes;
 use crate::job::destination::{for_each_script, write_one};
-use crate::job::input::{load_theories, read, warn_of_escapes};
+use crate::job::input::{dialect_in_run, load_theories, read, warn_of_escapes};
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::parser::{ParseOptions, parse_lenient};
 use crate::smtlib::printer::{PrintOptions, print};
@@ -55,7 +55,8 @@ pub fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
 fn convert(args: &Args, file: &Path, out: Option<&Path>, output: &mut dyn Write) -> anyhow::Result<()> {
     let name = file.display().to_string();
     let text = read(file)?;
-    let script = parse_lenient(&text, &name, &ParseOptions { dialect: args.from })?;
+    let script =
+        parse_lenient(&text, &name, &ParseOptions { dialect: args.from.or_else(|| dialect_in_run(file, &text)) })?;
     if args.from.is_none() {
         warn_of_escapes(file, &text, "--from");
     }

@@ -7,8 +7,10 @@ use std::sync::OnceLock;
 
 use anyhow::Context as _;
 
+use crate::config::{Settings, absolute};
 use crate::oracle::model::remove_printing;
 use crate::oracle::queries::NO_QUERY;
+use crate::record::names;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::parser::{ParseOptions, detect, parse, parse_lenient};
 use crate::smtlib::script::Script;
@@ -76,10 +78,28 @@ pub(crate) fn read_script(file: &Path) -> anyhow::Result<(Script, u64)> {
 
 /// The script that a file's text is, without the commands that only print.
 pub(crate) fn parsed(file: &Path, text: &str) -> anyhow::Result<Script> {
-    let mut script = parse(text, &file.display().to_string(), &ParseOptions::default())?;
+    let mut script = parse(text, &file.display().to_string(), &ParseOptions { dialect: dialect_in_run(file, text) })?;
     // A solver that has no model to print would seem to refuse the script.
     remove_printing(&mut script);
     Ok(script)
+}
+
+/// The dialect of a file's script.
+pub(crate) fn dialect_of(file: &Path, text: &str) -> Dialect {
+    dialect_in_run(file, text).unwrap_or_else(|| detect(text))
+}
+
+/// The target's dialect, for a script of a run that has escapes from before SMT-LIB 2.6. Such a script names no version, and its
+/// operators may be the same in all dialects.
+pub(crate) fn dialect_in_run(file: &Path, text: &str) -> Option<Dialect> {
+    if !text.contains('\\') || text.contains("\\u") || text.contains(":smt-lib-version") || is_standard_input(file) {
+        return None;
+    }
+    let holds_scripts = |it: &&Path| {
+        [names::POPULATION, names::CANDIDATES, names::DEFECTS, names::TRIAGE].iter().any(|name| it.ends_with(name))
+    };
+    let config = absolute(file).ancestors().find(holds_scripts)?.with_file_name(names::CONFIG);
+    Some(Settings::read(&config).ok()?.resolved?.target_dialect)
 }
 
 /// Whether solvers of SMT-LIB 2.5 and 2.6 read the string literals of a script differently.
@@ -96,7 +116,7 @@ pub(crate) fn with_query(file: &Path, script: Script) -> anyhow::Result<Script> 
 
 /// Warns if the dialect is a guess, and decides what the script means. `remedy` names a dialect.
 pub(crate) fn warn_of_escapes(file: &Path, text: &str, remedy: &str) {
-    if !text.contains(":smt-lib-version") && depends_on_dialect(text) {
+    if !text.contains(":smt-lib-version") && dialect_in_run(file, text).is_none() && depends_on_dialect(text) {
         let (file, dialect) = (file.display(), detect(text));
         crate::note::warn_once(&format!(
             "{file}: its string escapes mean different things in different dialects. They are read as {dialect}; \

@@ -166,7 +166,7 @@ fn read_subject(instance: &Instance, with_assignment: bool) -> anyhow::Result<Su
     ensure!(!script.commands.is_empty(), "{} holds no command: expected a script", file.display());
     let script = with_query(&file, script)?;
     if instance.reduced.is_none() {
-        warn_of_escapes(&file, &text, "(set-info :smt-lib-version 2.5)");
+        warn_of_escapes(&file, &text, "(set-info :smt-lib-version VERSION)");
     }
     let model_in = |path: &PathBuf| {
         let printed = read(path)?;

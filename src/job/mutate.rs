@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use anyhow::{Context as _, bail};
 
 use super::batch::Batch;
-use super::input::read;
+use super::input::{dialect_of, read};
 use crate::generator::grammar;
 use crate::hunt::parameters::StormParameters;
 use crate::hunt::source::{INSTANCES_A_ROUND, Source, Storm, StormSettings};
@@ -16,7 +16,7 @@ use crate::operator::seed::normalise_seed;
 use crate::random::{FuzzRng, rng_for};
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::fragment::Fragment;
-use crate::smtlib::parser::{ParseOptions, detect, parse};
+use crate::smtlib::parser::{ParseOptions, parse};
 use crate::smtlib::printer::{PrintOptions, print_into};
 use crate::smtlib::script::Script;
 pub use chains::TypeAware;
@@ -37,7 +37,7 @@ impl MutateRequest {
     fn script(&self) -> anyhow::Result<(String, Dialect, Script)> {
         let name = self.file.display().to_string();
         let text = read(&self.file)?;
-        let dialect = self.dialect.unwrap_or_else(|| detect(&text));
+        let dialect = self.dialect.unwrap_or_else(|| dialect_of(&self.file, &text));
         let script = parse(&text, &name, &ParseOptions { dialect: Some(dialect) })?;
         Ok((name, dialect, script))
     }

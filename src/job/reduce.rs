@@ -23,7 +23,7 @@ use summary::CrashTime;
 
 use crate::config::format_duration;
 use crate::console::{Console, is_terminal, say};
-use crate::job::input::{read, with_query};
+use crate::job::input::{dialect_in_run, dialect_of, read, with_query};
 use crate::job::patterns::patterns_at;
 use crate::known::{self, Modulo, Pattern};
 use crate::number::counted;
@@ -37,7 +37,7 @@ use crate::reduce::size::Size;
 use crate::reduce::strategy::{Freedom, Strategy};
 use crate::reduce::{Plan, Reduction, reduce};
 use crate::smtlib::dialect::Dialect;
-use crate::smtlib::parser::{ParseOptions, detect, parse, parse_lenient};
+use crate::smtlib::parser::{ParseOptions, parse, parse_lenient};
 use crate::smtlib::script::Script;
 use crate::solver::answer::Answer;
 use crate::solver::process::Interrupt;
@@ -140,7 +140,7 @@ pub(crate) fn run_with(args: &ReduceRequest, good: &GoodVersion, interrupt: &Int
     check_trusted(args)?;
     let name = args.file.display().to_string();
     let text = read(&args.file)?;
-    let mut script = parse_lenient(&text, &name, &ParseOptions { dialect: None })?;
+    let mut script = parse_lenient(&text, &name, &ParseOptions { dialect: dialect_in_run(&args.file, &text) })?;
     if matches!(args.keep, Keep::Slow | Keep::Answer(Keeps::Result)) {
         // A solver that has no model to print would seem to refuse the script.
         remove_printing(&mut script);
@@ -164,7 +164,7 @@ pub(crate) fn run_with(args: &ReduceRequest, good: &GoodVersion, interrupt: &Int
         script: &script,
         known: &known,
         text: &text,
-        detected: detect(&text),
+        detected: dialect_of(&args.file, &text),
         meter: &Meter::default(),
         pool: &pool,
         good,

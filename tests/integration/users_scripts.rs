@@ -141,3 +141,18 @@ fn a_tactic_that_z3_lacks_and_an_option_of_meaning_contradict_nobody() {
     folder.write("a.smt2", "(check-sat-using nosuch)");
     has(&folder.run("matrix a.smt2 --answers --solver z3@5.5.0"), &["runs without the script's options and tactics"]);
 }
+
+#[test]
+fn a_script_of_a_run_is_read_in_the_dialect_of_its_target() {
+    let folder = Folder::new(
+        r#"(declare-const a String)(assert (= a "\u{1}"))(assert (= (str.len a) 1))(check-sat)"#,
+        &["z3str3", "cvc4"],
+    );
+    folder.run("fuzz --variant paper --instrumented none --seeds a.smt2 --pop 1 --generations 0 --no-triage --no-hunt --out run");
+    let script = "run/population/000000.smt2";
+    has(&folder.read(script), &[r#""\x01""#]);
+    let converted = folder.run(&format!("convert {script} --dialect smtlib-2.6"));
+    assert!(converted.contains(r#""\u{1}""#) && !converted.contains("warning"), "{converted}");
+    folder.run(&format!("matrix {script} --solver cvc4 --out table"));
+    has(&folder.read("table/matrix.csv"), &[",sat,"]);
+}

@@ -54,7 +54,7 @@ fn name_of(path: &Path, folder: &Path) -> String {
 fn seed(path: &Path, fragment: &Fragment) -> anyhow::Result<Script> {
     let name = path.display().to_string();
     let text = input::read(path)?;
-    let script = parse(&text, &name, &ParseOptions::default())?;
+    let script = parse(&text, &name, &ParseOptions { dialect: input::dialect_in_run(path, &text) })?;
     let script = normalise_seed(&script)?;
     // Where all theories are searched, the solvers decide what they take.
     if fragment.logic.as_str() != crate::generator::graded::LOGIC {
