@@ -10,8 +10,8 @@ use crate::support::shell_solver::{EXPERIMENT, solver_that};
 
 /// Answers as a solver does to what it is asked besides.
 const READY: &str = "echo sat; if grep -q get-model \"$1\"; then echo '()'; fi";
-/// Endless on some scripts, and wrong on others.
-const FAULTY: &str = "if grep -q 'str.replace_re ' \"$1\"; then while :; do :; done; fi
+/// Out of memory on some scripts, and wrong on others. A timeout would need a limit so short that the reference might miss it.
+const FAULTY: &str = "if grep -q 'str.replace_re ' \"$1\"; then echo 'out of memory'; exit 1; fi
 if grep -q str.prefixof \"$1\"; then echo unsat; exit; fi";
 
 fn program(folder: &Path, arguments: &str) -> Output {
@@ -107,7 +107,7 @@ fn damage_to_any_file_of_an_experiment_is_told_by_every_verb_that_reads_it() {
 #[test]
 fn damage_to_any_file_of_a_run_is_told_by_every_verb_that_reads_it() {
     let folder = after(
-        "fuzz --profiles own.toml --target mine --reference other --variant no-coverage --limit 150ms --confirm-limit 160ms \
+        "fuzz --profiles own.toml --target mine --reference other --variant no-coverage --limit 5s --confirm-limit 6s \
          --pop 6 --generations 2 --jobs 2 --seed 3 --quiet --out whole",
     );
     let kinds = files_by_kind(&folder.path().join("whole"));
@@ -117,7 +117,7 @@ fn damage_to_any_file_of_a_run_is_told_by_every_verb_that_reads_it() {
         "report run --out page",
         "fuzz --replay run --out again --quiet",
         "fuzz --resume run --profiles own.toml --no-triage --no-hunt --quiet",
-        "triage run --target mine --reference other --profiles own.toml --limit 150ms --budget 0s --no-explain --out run/triage",
+        "triage run --target mine --reference other --profiles own.toml --limit 5s --budget 0s --no-explain --out run/triage",
     ];
     assert!(times_told(folder.path(), &verbs) > 20);
 }

@@ -53,7 +53,7 @@ fn hostile_text_stays_text_in_every_file_that_is_written() {
 
     let ready = "echo sat; if grep -q get-model \"$1\"; then echo '()'; fi";
     let mine = format!(
-        "if grep -q 'str.prefixof' \"$1\" && grep -qF '<evil>' \"$1\"; then while :; do :; done; fi
+        "if grep -q 'str.prefixof' \"$1\" && grep -qF '<evil>' \"$1\"; then echo 'out of memory'; exit 1; fi
          if grep -q str.suffixof \"$1\"; then printf '%s\\n' 'Fatal failure {EVIL}' '```' '{EVIL}' >&2; kill -SEGV $$; fi
          if grep -q str.contains \"$1\"; then echo '(error \"{EVIL}\")'; exit; fi
          if grep -q 'str.<=' \"$1\"; then echo unsat; exit; fi
@@ -67,7 +67,7 @@ fn hostile_text_stays_text_in_every_file_that_is_written() {
         let text = format!("(declare-const {symbol} String)\n(assert ({operator} {symbol} \"{EVIL}\"))\n(check-sat)\n");
         fs::write(folder.join(format!("seeds/{number}'{EVIL}.smt2")), text).expect("a file");
     }
-    let pair = "--profiles own.toml --target mine --reference other --limit 150ms --confirm-limit 150ms";
+    let pair = "--profiles own.toml --target mine --reference other --limit 5s --confirm-limit 5s";
     let both = "--profiles own.toml --solver mine --solver other --limit 80ms";
     for (name, verb) in [
         (
@@ -83,6 +83,8 @@ fn hostile_text_stays_text_in_every_file_that_is_written() {
         let names: Vec<String> = input.into_iter().chain(["--out".to_owned(), format!("{name}{EVIL}")]).collect();
         succeed(folder, &verb, &names);
     }
+
+    assert!(folder.join(format!("run{EVIL}/defects/001/report.md")).is_file());
 
     let arms = format!("name = \"only\", label = \"{EVIL}\" }}, {{ name = \"second\", label = \"2{EVIL}\"");
     let experiment = EXPERIMENT

@@ -160,7 +160,7 @@ fn a_defect_that_only_the_model_search_answers_is_confirmed_with_its_model_and_c
     let folder = with_shell_solvers(&[r#"(= (str.at var0 1) "a")"#]);
     let solvers = "--profiles own.toml --target mine --reference mute --reference small-models";
     let bounds =
-        "--seeds seeds --pop 1 --generations 0 --limit 130ms --confirm-limit 130ms --no-learn --no-triage --no-hunt";
+        "--seeds seeds --pop 1 --generations 0 --limit 500ms --confirm-limit 500ms --no-learn --no-triage --no-hunt";
     told(folder.path(), &format!("fuzz {solvers} {bounds} -o run"));
     let report = fs::read_to_string(folder.path().join("run/defects/001/report.md")).expect("a report");
     assert!(report.contains("small-models says sat") && report.contains("every assertion is true"), "{report}");
