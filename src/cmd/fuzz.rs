@@ -10,7 +10,7 @@ use std::time::Duration;
 pub(crate) use added::Added;
 use anyhow::Context;
 
-use crate::campaign::preset::named;
+use crate::campaign::preset::variant_named;
 use crate::config::{
     ConfirmSettings, CoverageMode, CoverageSettings, Mutators, ObserveSettings, Rescore, Settings, TraceSettings,
     parse_duration,
@@ -232,7 +232,7 @@ impl FuzzArgs {
     }
 
     fn asked(&self, added: &Added) -> anyhow::Result<Asked<'_>> {
-        let read = |path| Settings::read_with_variant(path, named);
+        let read = |path| Settings::read_with_variant(path, |name| Ok(variant_named(name)?.1));
         let (file, variant_in_file) = self.config.as_deref().map(read).transpose()?.unwrap_or_default();
         let (reference, further_references) = added.references(self.config.as_deref())?;
         let ours = self.settings()?;

@@ -129,13 +129,13 @@ impl Settings {
     /// # Errors
     /// [`ConfigError::Read`] and [`ConfigError::Parse`].
     pub fn read(path: &Path) -> Result<Self, ConfigError> {
-        Ok(Self::read_with_variant(path, |_| None::<()>)?.0)
+        Ok(Self::read_with_variant(path, |_| Ok(None::<()>))?.0)
     }
 
     /// The same for a file whose `variant` may be one that only `named` knows. The settings then say `diverse`.
     pub(crate) fn read_with_variant<T>(
         path: &Path,
-        named: impl FnOnce(&str) -> Option<T>,
+        named: impl FnOnce(&str) -> Result<Option<T>, String>,
     ) -> Result<(Self, Option<T>), ConfigError> {
         #[derive(Deserialize)]
         struct Key {
@@ -144,12 +144,18 @@ impl Settings {
 
         let mut text =
             crate::text::read_settings(path).map_err(|source| ConfigError::Read { path: path.to_owned(), source })?;
-        // The text is changed, and not a parsed table, so that errors keep their line numbers.
-        let variant = toml::from_str(&text).ok().and_then(|Key { variant }| {
-            named(variant.get_ref()).inspect(|_| text.replace_range(variant.span(), "\"diverse\""))
-        });
-        let mut settings: Settings = toml::from_str(&text)
-            .map_err(|source| ConfigError::Parse { path: path.to_owned(), source: Box::new(source) })?;
+        let refused = |source| ConfigError::Parse { path: path.to_owned(), source: Box::new(source) };
+        let mut variant = None;
+        if let Ok(Key { variant: name }) = toml::from_str(&text) {
+            let line = text[..name.span().end].lines().count();
+            variant = named(name.get_ref())
+                .map_err(|why| refused(serde::de::Error::custom(format!("line {line}: {why}"))))?;
+            // The text is changed, and not a parsed table, so that errors keep their line numbers.
+            if variant.is_some() {
+                text.replace_range(name.span(), "\"diverse\"");
+            }
+        }
+        let mut settings: Settings = toml::from_str(&text).map_err(refused)?;
         settings.relative_to(path.parent().unwrap_or(Path::new("")));
         Ok((settings, variant))
     }

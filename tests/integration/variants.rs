@@ -9,19 +9,17 @@ fn the_search_by_work_uses_every_source_and_can_be_resumed_replayed_and_drawn() 
     let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
     folder.run(&format!("fuzz --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --generations 2 --out run"));
     assert_eq!(folder.json("fuzz --resume run --generations 8 --no-triage --no-hunt")["variant"], "work");
-    let rows = folder.read("run/evaluations.csv");
-    has(
-        &rows,
-        &[
-            "target_work,work_ratio,counters",
-            ",crossover",
-            ",mixed,",
-            ",storm,",
-            ",small,",
-            ",extended,",
-            ",extend-lea",
-        ],
-    );
+    let wanted =
+        ["target_work,work_ratio,counters", ",crossover", ",mixed,", ",storm,", ",small,", ",extended,", ",extend-lea"];
+    let mut rows = folder.read("run/evaluations.csv");
+    // Times decide which scripts become parents, so a rare source may need more generations.
+    for generations in [16, 32, 64] {
+        if !wanted.iter().all(|it| rows.contains(it)) {
+            folder.run(&format!("fuzz --resume run --generations {generations} --no-triage --no-hunt"));
+            rows = folder.read("run/evaluations.csv");
+        }
+    }
+    has(&rows, &wanted);
     folder.run("fuzz --replay run --out again");
     assert_eq!(folder.read("again/evaluations.csv"), rows);
     folder.ends(2, "fuzz --resume run --variant fresh");
@@ -47,6 +45,8 @@ fn options_that_steered_the_released_search_keep_it() {
     for (out, (options, variant)) in cases.into_iter().enumerate() {
         assert_eq!(folder.json(&format!("{fuzz} {options} --out {out}"))["variant"], variant, "{options}");
     }
+    folder.write("typo.toml", "seed = 1\nvariant = 'wrok'\n");
+    has(&folder.ends(2, "fuzz --config typo.toml"), &["typo.toml: line 2", "wrok", "work, "]);
 }
 
 #[test]
