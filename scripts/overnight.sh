@@ -27,6 +27,7 @@ find_program() {
 
 # Prints ARM/NNN of each run that is in one of these phases, and in which no process works.
 runs_in() {
+    [ -f "$experiment/experiment.toml" ] || fail "$experiment has no experiment: restore or run it first"
     "$program" experiment status "$experiment" --json | python3 -c '
 import json, sys
 for run in json.load(sys.stdin)["runs"]:
@@ -35,6 +36,8 @@ for run in json.load(sys.stdin)["runs"]:
 }
 
 restore() {
+    [ -f "$results/format" ] || fail "$results has no stored run"
+    rm -rf "$experiment/unpacking"
     mkdir -p "$experiment/runs"
     [ -f "$experiment/experiment.toml" ] || cp "$results/format" "$results/experiment.toml" "$experiment/"
     for archive in "$results"/runs/*/*.tar.gz; do
@@ -55,7 +58,7 @@ store() {
         copy=$scratch/$run archive=$results/runs/$run.tar.gz
         mkdir -p "$copy" "$(dirname "$archive")"
         # Only a search that goes on needs the observations, which are tens of megabytes.
-        tar -c -C "$experiment/runs/$run" --exclude={./observations,./checkpoint,./coverage.info,./log.jsonl} . | tar -x -C "$copy"
+        tar -c -C "$experiment/runs/$run" --exclude={./observations,./checkpoint,./coverage.info,./log.jsonl,./report} . | tar -x -C "$copy"
         # The paths and dates of the programs hold on this machine only.
         sed -i -E 's|"/[^"]*/([^"/]*)"|"\1"|; s|("modified_at": )[0-9]+|\1null|' "$copy/environment.json"
         # Equal runs give equal bytes, so that git keeps each once.
@@ -69,12 +72,13 @@ store() {
 long() {
     local arm=$1 limit=$2 run=$experiment/runs/$1/001
     runs=$(runs_in triaging finished)
+    [ -d "$run" ] || fail "there is no $run: name an arm that has run"
     grep -qxF "$arm/001" <<<"$runs" || fail "the result set of $run is not measured, or a process still works there"
     mapfile -t ids < <(awk -F, '$3 == "timeout" { printf "%06d\n", $1 }' "$run/result_set.csv" | sort)
     [ ${#ids[@]} != 0 ] || fail "the result set of $run has no timeout"
     mkdir -p "$results/long"
     # The oldest, the middle one and the newest: nothing that is measured affects the choice.
-    for id in "${ids[0]}" "${ids[${#ids[@]} / 2]}" "${ids[-1]}"; do
+    for id in $(printf '%s\n' "${ids[0]}" "${ids[${#ids[@]} / 2]}" "${ids[-1]}" | uniq); do
         table=$results/long/$arm-$id-$limit.csv
         if [ ! -f "$table" ]; then
             "$program" matrix "$run/population/$id.smt2" --solver z3str3 --limit "$limit" --quiet --out "$scratch/$id" >/dev/null

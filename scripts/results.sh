@@ -52,6 +52,7 @@ import sys
 environment = json.load(open(sys.argv[1]))
 for solver in environment["solvers"].values():
     solver.pop("executable", None)
+    solver.pop("modified_at", None)
 for key in ("command", "jobs", "started_at"):
     environment.pop(key, None)
 json.dump(environment, sys.stdout, indent=2, sort_keys=True)
