@@ -90,8 +90,11 @@ fn a_slow_assertion_is_found_among_others_and_made_small() {
     solver("cvc4");
     let folder = tempfile::tempdir().expect("a folder");
     let input = script(HIDDEN);
+    // Z3str3 answers a script on the way in about `LIMIT`, so at that limit the machine would decide the result.
+    let limit = 4 * LIMIT;
     let (result, summary) = reduced(&ReduceArgs {
         keep_status: true,
+        limit: Some(limit),
         ..args(write(folder.path(), "in.smt2", &input), "slow", &folder.path().join("out.smt2"))
     });
     assert_eq!(result.assertions().count(), 1);
@@ -99,7 +102,7 @@ fn a_slow_assertion_is_found_among_others_and_made_small() {
     assert!(summary["after"]["bytes"].as_u64() <= Some(139), "{summary}");
     assert!(summary["spent"]["slow_runs"].as_u64() <= Some(24), "{summary}");
     // Judged again, by the solvers alone, at the limit that was asked for.
-    assert_eq!(answer("z3str3", &result, LIMIT), Answer::Timeout);
+    assert_eq!(answer("z3str3", &result, limit), Answer::Timeout);
     assert_eq!(answer("cvc4", &result, LIMIT), Answer::Sat);
 }
 
