@@ -1,9 +1,11 @@
 #!/usr/bin/env bash
-# Takes experiments/overnight.toml from one machine to the next, and measures its timeouts at the paper's limit.
+# Takes experiments/overnight.toml from one machine to the next, and examines the timeouts of its result sets.
 # results/overnight/README.md has the order of the commands.
 #
 #   scripts/overnight.sh restore           unpacks the stored runs that runs/overnight-workstation lacks
 #   scripts/overnight.sh store             packs each run whose search is over into results/overnight/runs
+#   scripts/overnight.sh report            writes the tables, the plots and the report of the stored runs
+#   scripts/overnight.sh causes            counts the causes in each result set
 #   scripts/overnight.sh long ARM [LIMIT]  runs three timeouts of the arm's first result set for LIMIT (default 2400s)
 #
 # MULSTRINGFUZZ names the program; the default is a release build.
@@ -23,6 +25,7 @@ fail() {
 find_program() {
     [ -n "${MULSTRINGFUZZ:-}" ] || cargo build --release --locked
     program=${MULSTRINGFUZZ:-${CARGO_TARGET_DIR:-target}/release/mulstringfuzz}
+    program=$(realpath -se "$(command -v "$program")" 2>/dev/null) || fail "MULSTRINGFUZZ names no program"
 }
 
 # Prints ARM/NNN of each run that is in one of these phases, and in which no process works.
@@ -35,7 +38,13 @@ for run in json.load(sys.stdin)["runs"]:
         print("{arm}/{repeat:03}".format(**run))' "$@"
 }
 
+find_searched_runs() {
+    runs=$(runs_in measuring triaging finished)
+    [ -n "$runs" ] || fail "no search in $experiment is over, or a process still works there"
+}
+
 restore() {
+    local experiment=$1
     [ -f "$results/format" ] || fail "$results has no stored run"
     rm -rf "$experiment/unpacking"
     mkdir -p "$experiment/runs"
@@ -52,21 +61,44 @@ restore() {
 }
 
 store() {
-    runs=$(runs_in measuring triaging finished)
-    [ -n "$runs" ] || fail "no search in $experiment is over, or a process still works there"
+    find_searched_runs
     for run in $runs; do
         copy=$scratch/$run archive=$results/runs/$run.tar.gz
         mkdir -p "$copy" "$(dirname "$archive")"
         # Only a search that goes on needs the observations, which are tens of megabytes.
         tar -c -C "$experiment/runs/$run" --exclude={./observations,./checkpoint,./coverage.info,./log.jsonl,./report} . | tar -x -C "$copy"
         # The paths and dates of the programs hold on this machine only.
-        sed -i -E 's|"/[^"]*/([^"/]*)"|"\1"|; s|("modified_at": )[0-9]+|\1null|' "$copy/environment.json"
+        sed -i -E 's|"/[^"]*/([^"/]*)"|"\1"|; s|("modified_at": )[0-9]+|\1null|; /"command"/{n; s/".*"/"mulstringfuzz"/}' "$copy/environment.json"
         # Equal runs give equal bytes, so that git keeps each once.
         tar -c -C "$copy" --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner . | gzip -9n >"$archive.new"
         mv "$archive.new" "$archive"
         echo "stored $archive"
     done
     cp "$experiment/format" "$experiment/experiment.toml" "$results/"
+}
+
+# The stored runs name no folder of this machine, so neither does their report.
+report() {
+    restore "$scratch/$experiment" >/dev/null
+    (cd "$scratch" && "$program" experiment tables "$experiment" && "$program" report "$experiment") >/dev/null
+    rm -rf "$results/tables" "$results/plots"
+    cp -R "$scratch/$experiment"/{tables,report/plots,report/report.html} "$results/"
+    echo "wrote $results/report.html, tables and plots"
+}
+
+# The experiment's triage has a budget, and reaches few of a run's candidates. This one examines a whole result set.
+causes() {
+    find_searched_runs
+    mkdir -p "$results/causes"
+    for run in $runs; do
+        list=$results/causes/${run/\//-}.md out=$experiment/causes/$run
+        if [ ! -f "$list" ]; then
+            "$program" triage "$experiment/runs/$run/population" --target z3str3 --reference cvc4 \
+                --limit 1s --confirm-limit 5s --no-explain --quiet --out "$out" >/dev/null
+            cp "$out/triage.md" "$list"
+        fi
+        echo "$list:$(sed -n '1s/^#//p' "$list")"
+    done
 }
 
 long() {
@@ -89,14 +121,14 @@ long() {
 }
 
 case ${1:-}:$# in
-restore:1) restore ;;
-store:1)
+restore:1) restore "$experiment" ;;
+store:1 | report:1 | causes:1)
     find_program
-    store
+    "$1"
     ;;
 long:[23])
     find_program
     long "$2" "${3:-2400s}"
     ;;
-*) fail "expected restore, store, or long ARM [LIMIT]" ;;
+*) fail "expected restore, store, report, causes, or long ARM [LIMIT]" ;;
 esac

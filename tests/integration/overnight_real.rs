@@ -14,9 +14,10 @@ settings = { instrumented = "none", variant = "no-coverage", population = 4, gen
 scale.workstation = { repeats = 1, measure-limit = "200ms" }
 arm = [{ name = "default" }]
 "#;
+const SLOW: &str = r#"(declare-fun a () String)(declare-fun b () Int)(assert (= "a" (str.substr a 0 b)))(check-sat)"#;
 
 #[test]
-fn a_stored_run_gives_the_same_tables_and_can_be_continued() {
+fn a_stored_run_gives_the_same_tables_and_can_be_reported_continued_and_triaged() {
     let folder = Folder::new("", &["z3str3", "cvc4"]);
     folder.write("scripts/overnight.sh", include_str!("../../scripts/overnight.sh"));
     folder.write("tiny.toml", TINY);
@@ -30,6 +31,11 @@ fn a_stored_run_gives_the_same_tables_and_can_be_continued() {
     let tables = folder.run(&format!("experiment tables {OUT}"));
     script("store");
     fs::remove_dir_all(folder.path("runs")).expect("a folder");
+    script("report");
+    let page = folder.read("results/overnight/report.html");
+    has(&page, &["Tiny", ">mulstringfuzz experiment task"]);
+    assert!(!page.contains(env!("CARGO_BIN_EXE_mulstringfuzz")));
+    has(&folder.read("results/overnight/plots/cdf.csv"), &["default"]);
     script("restore");
     assert_eq!(folder.run(&format!("experiment tables {OUT}")), tables);
     has(&folder.read(&format!("{OUT}/runs/default/001/environment.json")), &[r#""executable": "z3""#]);
@@ -39,4 +45,10 @@ fn a_stored_run_gives_the_same_tables_and_can_be_continued() {
     fs::remove_file(folder.path(&results)).expect("a file");
     folder.run(&format!("experiment run tiny.toml --out {OUT}"));
     assert_eq!(folder.read(&results).lines().count(), rows);
+
+    let population = format!("{OUT}/runs/default/001/population");
+    fs::remove_dir_all(folder.path(&population)).expect("a folder");
+    folder.write(&format!("{population}/000001.smt2"), SLOW);
+    script("causes");
+    has(&folder.read("results/overnight/causes/default-001.md"), &["1 confirmed", "`str.substr`"]);
 }
