@@ -60,6 +60,11 @@ restore() {
     done
 }
 
+# Prints a number that grows while the archive's run is measured and triaged.
+progress() {
+    { tar -xzOf "$1" ./result_set.csv ./triaged.json 2>/dev/null || true; } | wc -l
+}
+
 store() {
     find_searched_runs
     for run in $runs; do
@@ -71,6 +76,11 @@ store() {
         sed -i -E 's|"/[^"]*/([^"/]*)"|"\1"|; s|("modified_at": )[0-9]+|\1null|; /"command"/{n; s/".*"/"mulstringfuzz"/}' "$copy/environment.json"
         # Equal runs give equal bytes, so that git keeps each once.
         tar -c -C "$copy" --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner . | gzip -9n >"$archive.new"
+        if [ "$(progress "$archive.new")" -lt "$(progress "$archive")" ]; then
+            rm "$archive.new"
+            echo "kept $archive, which has more results: delete $experiment/runs/$run and restore it" >&2
+            continue
+        fi
         mv "$archive.new" "$archive"
         echo "stored $archive"
     done
@@ -80,9 +90,12 @@ store() {
 # The stored runs name no folder of this machine, so neither does their report.
 report() {
     restore "$scratch/$experiment" >/dev/null
-    (cd "$scratch" && "$program" experiment tables "$experiment" && "$program" report "$experiment") >/dev/null
+    (cd "$scratch" && "$program" experiment tables "$experiment" && "$program" report "$experiment") >/dev/null ||
+        fail "the report reads the runs in $results/runs: store a finished run first"
     rm -rf "$results/tables" "$results/plots"
-    cp -R "$scratch/$experiment"/{tables,report/plots,report/report.html} "$results/"
+    cp -R "$scratch/$experiment"/{tables,report/plots} "$results/"
+    # The runs' files are in archives here, so links to them become text.
+    sed -E 's|<a href="\.\./runs/[^"]*"|<a|g' "$scratch/$experiment/report/report.html" >"$results/report.html"
     echo "wrote $results/report.html, tables and plots"
 }
 
@@ -94,7 +107,7 @@ causes() {
         list=$results/causes/${run/\//-}.md out=$experiment/causes/$run
         if [ ! -f "$list" ]; then
             "$program" triage "$experiment/runs/$run/population" --target z3str3 --reference cvc4 \
-                --limit 1s --confirm-limit 5s --no-explain --quiet --out "$out" >/dev/null
+                --limit 5s --confirm-limit 5s --no-explain --out "$out" >/dev/null
             cp "$out/triage.md" "$list"
         fi
         echo "$list:$(sed -n '1s/^#//p' "$list")"

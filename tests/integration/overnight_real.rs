@@ -34,7 +34,9 @@ fn a_stored_run_gives_the_same_tables_and_can_be_reported_continued_and_triaged(
     script("report");
     let page = folder.read("results/overnight/report.html");
     has(&page, &["Tiny", ">mulstringfuzz experiment task"]);
-    assert!(!page.contains(env!("CARGO_BIN_EXE_mulstringfuzz")));
+    for local in [env!("CARGO_BIN_EXE_mulstringfuzz"), &folder.path("runs").to_string_lossy(), r#"href="../"#] {
+        assert!(!page.contains(local), "{local}");
+    }
     has(&folder.read("results/overnight/plots/cdf.csv"), &["default"]);
     script("restore");
     assert_eq!(folder.run(&format!("experiment tables {OUT}")), tables);
@@ -43,6 +45,10 @@ fn a_stored_run_gives_the_same_tables_and_can_be_reported_continued_and_triaged(
     let results = format!("{OUT}/runs/default/001/result_set.csv");
     let rows = folder.read(&results).lines().count();
     fs::remove_file(folder.path(&results)).expect("a file");
+    let archive = || fs::read(folder.path("results/overnight/runs/default/001.tar.gz")).expect("an archive");
+    let measured = archive();
+    script("store");
+    assert!(archive() == measured, "a run that is not measured replaced one that is");
     folder.run(&format!("experiment run tiny.toml --out {OUT}"));
     assert_eq!(folder.read(&results).lines().count(), rows);
 
