@@ -61,7 +61,11 @@ fn write_all(out: &mut String, study: &Study) {
         let summary =
             format!("{confirmed} confirmed, {}, {refuted} refuted", count(found.len() - confirmed, "candidate"));
         if study.compares() {
-            let _ = writeln!(out, "<details class=\"fold\"><summary><b>{}</b>: {summary}</summary>", escape(&arm.name));
+            let _ = writeln!(
+                out,
+                "<details class=\"fold\"><summary><b>{}</b>: {summary}</summary>",
+                escape(study.label(arm))
+            );
         } else {
             let _ = writeln!(out, "<p>{summary}.</p>");
         }

@@ -208,7 +208,8 @@ fn write_operators(out: &mut String, study: &Study) {
         ["arm", "origin and operator", "offspring", "valid", "survived", "beat its parents", "became candidate"];
     let rows = study.arms.iter().flat_map(|arm| {
         operator_yields(arm.runs.iter()).into_iter().map(|row| {
-            let mut cells = vec![Cell::text(&arm.name), Cell::text(&row.name), Cell::count(row.offspring as u64)];
+            let mut cells =
+                vec![Cell::text(study.label(arm)), Cell::text(&row.name), Cell::count(row.offspring as u64)];
             cells.extend(SHARES.iter().map(|share| match percent(share, &row) {
                 Some((key, text)) => Cell::number(&text, key),
                 None => Cell::missing(),

@@ -267,10 +267,10 @@ fn write_arms(out: &mut String, study: &Study) {
     let headings = headings.chain(["lines covered", "mean lines"].into_iter().filter(|_| counts_lines));
     let rest = ["mean t-score [s]", "timeouts", "mean complexity", "hypervolume", "candidates"];
     let headings: Vec<&str> = headings.chain(rest).collect();
-    table(out, &headings, study.arms.iter().map(|arm| (arm_cells(arm, counts_lines), None)));
+    table(out, &headings, study.arms.iter().map(|arm| (arm_cells(study.label(arm), arm, counts_lines), None)));
 }
 
-fn arm_cells(arm: &Arm, counts_lines: bool) -> Vec<Cell> {
+fn arm_cells(label: &str, arm: &Arm, counts_lines: bool) -> Vec<Cell> {
     let spread = |of: &dyn Fn(&Run) -> Option<f64>, places: usize| {
         let mut values: Vec<f64> = arm.runs.iter().filter_map(of).collect();
         values.sort_by(f64::total_cmp);
@@ -286,7 +286,7 @@ fn arm_cells(arm: &Arm, counts_lines: bool) -> Vec<Cell> {
     };
     let timeouts = |run: &Run| run.results().iter().filter(|member| member.target_ran_out()).count() as f64;
     let mut cells =
-        vec![Cell::text(&arm.name), Cell::count(arm.runs.len() as u64), spread(&|run| Some(run.sums.count as f64), 0)];
+        vec![Cell::text(label), Cell::count(arm.runs.len() as u64), spread(&|run| Some(run.sums.count as f64), 0)];
     if counts_lines {
         cells.push(spread(&|run| run.total_lines().map(|lines| lines as f64), 0));
         cells.push(spread(&|run| mean(run, &|row| row.lines_covered.map(|lines| lines as f64)), 0));

@@ -214,7 +214,7 @@ fn draw(study: &Study, quantity: &Quantity, curves: &[Vec<Band>]) -> Drawing {
         if quantity.from_zero { Scale::linear_from_zero(values) } else { Scale::linear(values) },
     );
     let drawn = || curves.iter().enumerate().filter(|(_, curve)| !curve.is_empty());
-    let legend: Vec<Entry> = drawn().map(|(arm, _)| line_entry(arm, &study.arms[arm].name)).collect();
+    let legend: Vec<Entry> = drawn().map(|(arm, _)| line_entry(arm, study.label(&study.arms[arm]))).collect();
     let size = if quantity.by_generation { WIDE } else { HALF };
     let chart = Chart::new(size, &x, &y, &legend);
     for (arm, curve) in drawn().filter(|(arm, _)| study.arms[*arm].runs.len() > 1) {

@@ -45,7 +45,7 @@ pub(super) fn time_figure(study: &Study) -> Figure {
 }
 
 fn draw(study: &Study, arms: &[[f64; 3]]) -> Drawing {
-    let labels = study.arms.iter().map(|arm| text_width(&arm.name, LETTER)).fold(0.0, f64::max) + 20.0;
+    let labels = study.arms.iter().map(|arm| text_width(study.label(arm), LETTER)).fold(0.0, f64::max) + 20.0;
     let mut canvas = Canvas::of_width(WIDE.0);
     let inks = [(Ink::Series(0), 0.9), (Ink::Series(1), 0.9), (Ink::Series(2), 0.9)];
     let entry = |(part, (ink, opacity)): (&&str, &(Ink, f64))| Entry {
@@ -67,7 +67,7 @@ fn draw(study: &Study, arms: &[[f64; 3]]) -> Drawing {
     for (number, (arm, parts)) in study.arms.iter().zip(arms).enumerate() {
         let y = top + ROW * (number as f64 + 0.5);
         let total: f64 = parts.iter().sum();
-        canvas.text((labels - 10.0, y + 4.0), arm.name.clone(), LETTER, Align::End, Ink::Text);
+        canvas.text((labels - 10.0, y + 4.0), study.label(arm).to_owned(), LETTER, Align::End, Ink::Text);
         let mut start = 0.0;
         for (part, (ink, opacity)) in parts.iter().zip(&inks) {
             let percent = 100.0 * part / total.max(f64::MIN_POSITIVE);

@@ -83,7 +83,7 @@ fn arm_stroke(arm: usize) -> Stroke {
 /// `3 runs of default and 3 of stringfuzz`; the sentence that captions end with.
 fn pooled(study: &Study) -> String {
     let arms: Vec<String> =
-        study.arms.iter().map(|arm| format!("{} of {}", count(arm.runs.len(), "run"), arm.name)).collect();
+        study.arms.iter().map(|arm| format!("{} of {}", count(arm.runs.len(), "run"), study.label(arm))).collect();
     arms.join(", ")
 }
 

@@ -68,7 +68,7 @@ fn draw(study: &Study, rows: &[OperatorYield], yields: &[Vec<OperatorYield>]) ->
     let labels = rows.iter().map(|row| text_width(&row.name, LETTER)).fold(0.0, f64::max) + 16.0;
     let mut canvas = Canvas::of_width(WIDTH);
     let legend: Vec<Entry> = if study.compares() {
-        study.arms.iter().enumerate().map(|(number, arm)| marker_entry(number, &arm.name)).collect()
+        study.arms.iter().enumerate().map(|(number, arm)| marker_entry(number, study.label(arm))).collect()
     } else {
         Vec::new()
     };

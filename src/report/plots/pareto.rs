@@ -209,7 +209,7 @@ fn tooltip(point: &Point) -> String {
 
 fn legend(study: &Study, with_rest: bool) -> Vec<Entry> {
     if study.compares() {
-        return study.arms.iter().enumerate().map(|(number, arm)| marker_entry(number, &arm.name)).collect();
+        return study.arms.iter().enumerate().map(|(number, arm)| marker_entry(number, study.label(arm))).collect();
     }
     let mut entries = vec![marker_entry(0, "Pareto front")];
     if with_rest {

@@ -62,7 +62,7 @@ fn figure(study: &Study, quantity: &Quantity) -> Figure {
     let baseline = baseline(study);
     let unit = baseline.and_then(|arm| median(&values(arm, quantity))).filter(|unit| *unit > 0.0);
     let columns = unit.map(|unit| columns(study, quantity, unit)).unwrap_or_default();
-    let name = baseline.map_or("the baseline", |arm| arm.name.as_str());
+    let name = baseline.map_or("the baseline", |arm| study.label(arm));
     Figure {
         name: quantity.name,
         title: quantity.title,

@@ -80,7 +80,7 @@ fn draw(study: &Study, points: &[(f64, f64)]) -> (Drawing, Thinned) {
     let y = Axis::new(format!("CPU time of the reference, {reference} [s]"), scale);
     let mut legend = vec![Entry { swatch: Swatch::Dot(Ink::Muted), label: "all evaluations".into() }];
     for (number, arm) in study.arms.iter().enumerate() {
-        let label = if study.compares() { &arm.name } else { "result set" };
+        let label = if study.compares() { study.label(arm) } else { "result set" };
         legend.push(marker_entry(number, label));
     }
     if !contradictions(study).is_empty() {

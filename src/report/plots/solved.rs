@@ -107,7 +107,8 @@ fn draw_cdf(study: &Study, pools: &[Pool]) -> Drawing {
     let times = pools.iter().flat_map(|pool| pool.target().into_iter().chain([pool.limit]));
     let x = Axis::new("CPU time of the target [s]", Scale::logarithmic(times));
     let y = Axis::new("share of the result set solved [1]", Scale { layout: Layout::Linear, low: 0.0, high: 1.0 });
-    let legend: Vec<Entry> = study.arms.iter().enumerate().map(|(number, arm)| line_entry(number, &arm.name)).collect();
+    let legend: Vec<Entry> =
+        study.arms.iter().enumerate().map(|(number, arm)| line_entry(number, study.label(arm))).collect();
     let start = x.scale.low;
     let chart = Chart::new(WIDE, &x, &y, &legend);
     for (limit, label) in limits(pools) {
@@ -165,7 +166,7 @@ fn draw_cactus(study: &Study, pools: &[Pool]) -> Drawing {
     let mut legend = Vec::new();
     for (number, arm) in study.arms.iter().enumerate() {
         let (target, reference) = study.solvers();
-        let prefix = if study.compares() { format!("{}: ", arm.name) } else { String::new() };
+        let prefix = if study.compares() { format!("{}: ", study.label(arm)) } else { String::new() };
         legend.push(line_entry(number, &format!("{prefix}{target}")));
         let swatch = Swatch::Line(reference_stroke(number));
         legend.push(Entry { swatch, label: format!("{prefix}{reference}") });

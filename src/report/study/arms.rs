@@ -7,6 +7,9 @@ use crate::experiment::{ExperimentFolder, Runs, names as layout};
 use crate::record::{RunDirectory, names, version};
 use crate::report::error::ReportError;
 
+/// The most characters of a label that leave room for the plot beside it.
+const LONGEST_LABEL: usize = 40;
+
 /// Runs that are repeats of each other: they differ in their seeds.
 #[derive(Clone, Debug)]
 pub struct Arm {
@@ -107,6 +110,18 @@ impl Study {
     /// All runs, arm by arm.
     pub fn runs(&self) -> impl Iterator<Item = &Run> {
         self.arms.iter().flat_map(|arm| &arm.runs)
+    }
+
+    /// What readers see for an arm: its label in the plan, or its name if that label is blank, too long or not unique.
+    pub(crate) fn label<'a>(&'a self, arm: &'a Arm) -> &'a str {
+        let planned = |arm: &'a Arm| {
+            let mut arms = self.experiments.iter().flat_map(|experiment| &experiment.folder.plan().arms);
+            arms.find(|own| own.name == arm.name).map_or(arm.name.as_str(), |own| own.label().trim())
+        };
+        let label = planned(arm);
+        let is_shared =
+            self.arms.iter().any(|other| other.name != arm.name && (other.name == label || planned(other) == label));
+        if is_shared || !(1..=LONGEST_LABEL).contains(&label.chars().count()) { &arm.name } else { label }
     }
 
     /// Whether arms are compared.

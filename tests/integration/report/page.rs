@@ -71,9 +71,32 @@ fn an_experiment_is_reported_with_every_plot_and_nothing_is_loaded() {
         assert!(page.contains(table), "{table}");
     }
     let place = |name: &str| page.find(&format!("<td>{name}</td>")).unwrap_or_else(|| panic!("{name}"));
-    assert!(place("stringfuzz") < place("default"), "arms come in the order of the plan");
+    assert!(place("StringFuzz") < place("default"), "arms come in the order of the plan");
     assert!(page.contains("href=\"../runs/stringfuzz/002/evaluations.csv\""), "raw files are linked");
     assert!(page.len() < 2_000_000, "{} bytes", page.len());
+}
+
+#[test]
+fn plots_show_an_arms_label_unless_it_would_not_tell_the_arm_apart_and_their_data_keeps_its_name() {
+    let folder = experiment();
+    let path = folder.path().join("experiment.toml");
+    let plan = fs::read_to_string(&path).expect("the plan");
+    let long = "x".repeat(41);
+    for (label, shown) in
+        [("<i>A & B", "<i>A & B"), ("default", "stringfuzz"), (" ", "stringfuzz"), (&long, "stringfuzz")]
+    {
+        fs::write(&path, plan.replace("'StringFuzz'", &format!("'{label}'"))).expect("the plan");
+        let (written, page) = report(&[folder.path()], &folder.path().join("report"));
+        assert!(!page.contains("<i>A"), "a label stays text");
+        for (name, _) in FIGURES {
+            let read = |kind: &str| fs::read_to_string(written.plots.join(format!("{name}.{kind}"))).expect("a plot");
+            let svg = read("svg");
+            let drawing = roxmltree::Document::parse(&svg).expect("a drawing");
+            let mut texts = drawing.descendants().filter(|node| node.has_tag_name("text")).filter_map(|it| it.text());
+            assert!(texts.any(|text| text.starts_with(shown)), "{name} shows {label:?} as {shown:?}");
+            assert!(read("csv").contains("\nstringfuzz,"), "{name}");
+        }
+    }
 }
 
 #[test]
