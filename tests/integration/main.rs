@@ -18,6 +18,7 @@ mod distinct_smoke;
 mod docs;
 mod evaluate_real;
 mod experiment_interrupted;
+mod experiment_task;
 mod explain_real;
 mod fuzzsmt_experiment;
 mod fuzzsmt_real;

@@ -1,11 +1,13 @@
 //! `experiment task`: one run of an experiment from wherever it is to its end.
 
+use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::time::Duration;
 
 use crate::config::parse_duration;
 use crate::exit::Status;
 use crate::job::experiment::task::{self, TaskRequest};
+use crate::number::positive;
 use crate::solver::process::Interrupt;
 
 /// Run one task of an experiment.
@@ -20,6 +22,9 @@ pub struct TaskArgs {
     /// The task by its run directory, ARM/NNN or ARM/DEFECT/NNN
     #[arg(long, value_name = "RUN")]
     run: Option<String>,
+    /// Scripts at once in a campaign's search and in the measurement of its result set
+    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>)]
+    jobs: NonZeroUsize,
     /// If another process holds the run directory's lock, wait this long instead of failing
     #[arg(long, value_name = "TIME", value_parser = parse_duration)]
     wait_for_lock: Option<Duration>,
@@ -37,5 +42,5 @@ pub(super) fn run(args: &TaskArgs, interrupt: &Interrupt) -> anyhow::Result<Stat
         wait_for_lock: args.wait_for_lock,
         profiles: args.profiles.clone(),
     };
-    task::run(&request, interrupt)
+    task::run_with(&request, args.jobs, interrupt)
 }

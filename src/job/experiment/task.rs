@@ -1,10 +1,13 @@
 //! One task: a run of an experiment from wherever it is to its end; of a campaign, with the measurement of its
 //! result set, and the triage of its candidates.
 
+use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
+use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
+use rayon::prelude::*;
 
 use super::{coverage::Covering, hunt::Hunt, triage};
 use crate::campaign::Reserve;
@@ -14,6 +17,7 @@ use crate::exit::Status;
 use crate::experiment::{ExperimentFolder, Phase, Runs};
 use crate::job::fuzz::{self, Asked};
 use crate::job::recorded::{check_same, load_theories, recorded};
+use crate::job::thread_pool;
 use crate::record::format::ResultRow;
 use crate::record::{ResultSet, RunDirectory, names, read_population};
 use crate::smtlib::parser::{self, ParseOptions};
@@ -37,11 +41,16 @@ pub struct TaskRequest {
     pub profiles: Option<PathBuf>,
 }
 
-/// Runs the task. Whatever it finds done stays; whenever it is stopped, the next call goes on.
+/// Runs the task on one core. Whatever it finds done stays; whenever it is stopped, the next call goes on.
 ///
 /// # Errors
 /// No such task, a solver that is missing, or a result that cannot be written.
 pub fn run(args: &TaskRequest, interrupt: &Interrupt) -> anyhow::Result<Status> {
+    run_with(args, NonZeroUsize::MIN, interrupt)
+}
+
+/// Like [`run`], but a campaign searches and measures `jobs` scripts at once.
+pub(crate) fn run_with(args: &TaskRequest, jobs: NonZeroUsize, interrupt: &Interrupt) -> anyhow::Result<Status> {
     let folder = ExperimentFolder::open(&args.folder)?;
     let plan = folder.plan();
     let task = match (&args.run, args.index) {
@@ -67,13 +76,12 @@ pub fn run(args: &TaskRequest, interrupt: &Interrupt) -> anyhow::Result<Status> 
     let console = Console::new(1);
     if phase()? < Phase::Measuring {
         let settings = campaigns.settings(task.arm, plan.seed_of(task.repeat));
-        // One core: so many tasks as there are cores run side by side.
         let asked = Asked {
             settings,
             screening: fuzz::ScreeningAsked::default(),
             profiles: args.profiles.as_deref(),
             known: &[],
-            jobs: 1,
+            jobs: jobs.get(),
             reserve: Reserve::default(),
         };
         let report = if root.join(names::CONFIG).is_file() {
@@ -88,7 +96,7 @@ pub fn run(args: &TaskRequest, interrupt: &Interrupt) -> anyhow::Result<Status> 
         return Ok(Status::Interrupted);
     }
     if phase()? == Phase::Measuring {
-        measure(&root, args.profiles.as_deref(), campaigns.measure_limit, interrupt)
+        measure(&root, args.profiles.as_deref(), campaigns.measure_limit, jobs, interrupt)
             .with_context(|| format!("measuring {task}"))?;
     }
     if phase()? == Phase::Triaging
@@ -127,15 +135,21 @@ pub(super) fn solvers(root: &Path, profiles: Option<&Path>) -> anyhow::Result<[S
 }
 
 /// Runs both solvers on each member of the result set that was not measured yet.
-fn measure(root: &Path, profiles: Option<&Path>, limit: Duration, interrupt: &Interrupt) -> anyhow::Result<()> {
+fn measure(
+    root: &Path,
+    profiles: Option<&Path>,
+    limit: Duration,
+    jobs: NonZeroUsize,
+    interrupt: &Interrupt,
+) -> anyhow::Result<()> {
     let [target, reference] = solvers(root, profiles)?;
     let directory = RunDirectory::open(root)?;
-    let mut results = ResultSet::open(&directory, limit.as_secs_f64())?;
+    let results = ResultSet::open(&directory, limit.as_secs_f64())?;
+    let mut members = read_population(root)?;
+    members.retain(|id, _| !results.rows().contains_key(id));
+    let results = Mutex::new(results);
     let options = ParseOptions { dialect: Some(target.profile.dialect) };
-    for (id, path) in read_population(root)? {
-        if results.rows().contains_key(&id) {
-            continue;
-        }
+    let measure_member = |(id, path): (u32, PathBuf)| {
         let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
         let script = parser::parse(&text, &path.display().to_string(), &options)?;
         let row = ResultRow::new(
@@ -144,9 +158,10 @@ fn measure(root: &Path, profiles: Option<&Path>, limit: Duration, interrupt: &In
             &time(&script, &target, limit, interrupt)?,
             &time(&script, &reference, limit, interrupt)?,
         );
-        results.add(row)?;
-    }
-    Ok(())
+        Ok(results.lock().unwrap_or_else(PoisonError::into_inner).add(row)?)
+    };
+    // Free threads take the next member, because the times range from milliseconds to the limit.
+    thread_pool(jobs.get())?.install(|| members.into_iter().par_bridge().try_for_each(measure_member))
 }
 
 #[cfg(test)]
