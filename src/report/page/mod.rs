@@ -230,6 +230,7 @@ fn write_operators(out: &mut String, study: &Study) {
 fn write_runs(out: &mut String, study: &Study) {
     let headings = [
         "run",
+        "arm",
         "variant",
         "seed",
         "state",
@@ -241,10 +242,11 @@ fn write_runs(out: &mut String, study: &Study) {
         "solver CPU [s]",
         "solver share [%]",
     ];
-    table(out, &headings, study.runs().map(|run| (run_cells(run), None)));
+    let rows = study.arms.iter().flat_map(|arm| arm.runs.iter().map(|run| (run_cells(study.label(arm), run), None)));
+    table(out, &headings, rows);
 }
 
-fn run_cells(run: &Run) -> Vec<Cell> {
+fn run_cells(arm: &str, run: &Run) -> Vec<Cell> {
     let number = |value: f64, places: usize| Cell::number(&grouped(value, places), value);
     let of_summary = |value: Option<f64>| value.map_or(Cell::missing(), |value| number(value, 1));
     let summary = run.summary.as_ref();
@@ -252,6 +254,7 @@ fn run_cells(run: &Run) -> Vec<Cell> {
     let evaluations = run.sums.count;
     vec![
         Cell::text(&run.label),
+        Cell::text(arm),
         Cell::text(run.variant()),
         Cell::number(&run.config.seed.to_string(), run.config.seed as f64),
         Cell::text(summary.map_or("not finished", |summary| summary.stop_reason.as_str())),

@@ -241,7 +241,8 @@ fn warnings(study: &Study) -> Vec<String> {
         .iter()
         .filter(|arm| arm.runs.iter().map(|run| run.config.seed).collect::<BTreeSet<_>>().len() < arm.runs.len());
     for arm in twice {
-        warnings.push(format!("{}: several runs have the same seed, so they are not independent repeats.", arm.name));
+        let label = study.label(arm);
+        warnings.push(format!("{label}: several runs have the same seed, so they are not independent repeats."));
     }
     warnings
 }

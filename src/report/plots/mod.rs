@@ -80,11 +80,11 @@ fn arm_stroke(arm: usize) -> Stroke {
     Stroke::solid(Ink::Series(arm), 2.0).dashed(dash(arm))
 }
 
-/// `3 runs of default and 3 of stringfuzz`; the sentence that captions end with.
+/// `3 runs of A; 3 runs of B`, the sentence that captions end with. Labels may contain commas.
 fn pooled(study: &Study) -> String {
     let arms: Vec<String> =
         study.arms.iter().map(|arm| format!("{} of {}", count(arm.runs.len(), "run"), study.label(arm))).collect();
-    arms.join(", ")
+    arms.join("; ")
 }
 
 /// `1 run`, `2 runs`.

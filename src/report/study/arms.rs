@@ -115,8 +115,10 @@ impl Study {
     /// What readers see for an arm: its label in the plan, or its name if that label is blank, too long or not unique.
     pub(crate) fn label<'a>(&'a self, arm: &'a Arm) -> &'a str {
         let planned = |arm: &'a Arm| {
-            let mut arms = self.experiments.iter().flat_map(|experiment| &experiment.folder.plan().arms);
-            arms.find(|own| own.name == arm.name).map_or(arm.name.as_str(), |own| own.label().trim())
+            let arms = self.experiments.iter().flat_map(|experiment| &experiment.folder.plan().arms);
+            let mut labels = arms.filter(|own| own.name == arm.name).map(|own| own.label().trim());
+            // Arms of one name are pooled, even if their experiments label them differently.
+            labels.next().filter(|first| labels.all(|label| label == *first)).unwrap_or(&arm.name)
         };
         let label = planned(arm);
         let is_shared =

@@ -145,7 +145,7 @@ impl Run {
             generations: read_rows(&root.join(names::GENERATIONS))?,
             front: if is_over { read_rows(&root.join(names::FRONT))? } else { Vec::new() },
             members: if is_over { of_the_end } else { of_checkpoint }?,
-            result_set: read_rows(&root.join(names::RESULT_SET))?,
+            result_set: result_set(root)?,
             defects,
             findings: findings(&root.join(names::HUNT))?,
             triaged,
@@ -217,6 +217,13 @@ impl Run {
         }
         self.result_set.iter().map(Member::from).collect()
     }
+}
+
+/// The measured members by number: with several jobs, the file's order is a matter of chance.
+fn result_set(root: &Path) -> Result<Vec<ResultRow>, ReportError> {
+    let mut rows: Vec<ResultRow> = read_rows(&root.join(names::RESULT_SET))?;
+    rows.sort_by_key(|row| row.id);
+    Ok(rows)
 }
 
 impl Member {

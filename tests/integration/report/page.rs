@@ -9,6 +9,7 @@ use mulstringfuzz::record::names;
 use mulstringfuzz::report::ReportError;
 
 use super::recorded::{experiment, make_run, make_sized_run, measure_result_set, report, unfinish};
+use crate::support::folder::has;
 
 /// Every plot, with the titles of its axes.
 const FIGURES: [(&str, &[&str]); 15] = [
@@ -80,13 +81,22 @@ fn an_experiment_is_reported_with_every_plot_and_nothing_is_loaded() {
 fn plots_show_an_arms_label_unless_it_would_not_tell_the_arm_apart_and_their_data_keeps_its_name() {
     let folder = experiment();
     let path = folder.path().join("experiment.toml");
-    let plan = fs::read_to_string(&path).expect("the plan");
-    let long = "x".repeat(41);
-    for (label, shown) in
-        [("<i>A & B", "<i>A & B"), ("default", "stringfuzz"), (" ", "stringfuzz"), (&long, "stringfuzz")]
-    {
+    let plan = fs::read_to_string(&path).expect("the plan") + "label = 'Other'\n";
+    let (longest, long) = ("x".repeat(40), "x".repeat(41));
+    for (label, shown) in [
+        ("<i>A & B", "<i>A & B"),
+        ("Other", "stringfuzz"),
+        (" ", "stringfuzz"),
+        (&longest, &longest),
+        (&long, "stringfuzz"),
+    ] {
         fs::write(&path, plan.replace("'StringFuzz'", &format!("'{label}'"))).expect("the plan");
         let (written, page) = report(&[folder.path()], &folder.path().join("report"));
+        let escaped = shown.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+        has(
+            &page,
+            &[&format!("2 runs of {escaped}; 2 runs of"), &format!("<td>stringfuzz/001</td><td>{escaped}</td>")],
+        );
         assert!(!page.contains("<i>A"), "a label stays text");
         for (name, _) in FIGURES {
             let read = |kind: &str| fs::read_to_string(written.plots.join(format!("{name}.{kind}"))).expect("a plot");
@@ -145,6 +155,12 @@ fn the_same_records_give_the_same_bytes() {
     let out = folder.path().join("report");
     report(&[folder.path()], &out);
     let before = contents(&out);
+    // Several jobs measure a result set in any order.
+    let results = folder.path().join("runs/default/001").join(names::RESULT_SET);
+    let table = fs::read_to_string(&results).expect("a result set");
+    let mut lines: Vec<&str> = table.split_inclusive('\n').collect();
+    lines[1..].reverse();
+    fs::write(&results, lines.concat()).expect("a result set");
     report(&[folder.path()], &out);
     assert!(contents(&out) == before, "an earlier report is replaced by the same");
 }
