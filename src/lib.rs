@@ -31,6 +31,7 @@ pub mod markdown; // texts of others in the Markdown that we write
 pub mod shell; // words for the shell, in what we write
 mod spreadsheet; // texts of others in the CSV that we write
 mod note; // what a user is told once
+mod threads; // the worker threads behind --jobs
 mod text; // a file as people save it → its text
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod semantics; // values and ground evaluation of terms: the oracle that needs no solver

@@ -5,7 +5,6 @@ use std::sync::OnceLock;
 
 use anyhow::Context;
 
-use crate::job::thread_pool;
 use crate::oracle::OracleError;
 use crate::reduce::property::{Judgement, Property, Rigour};
 use crate::reduce::strategy::{Freedom, Strategy};
@@ -13,6 +12,7 @@ use crate::reduce::{Plan, reduce};
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::script::Script;
 use crate::solver::process::Interrupt;
+use crate::threads::thread_pool;
 
 /// Makes a script smaller while a property holds. Every script that the property sees is well-sorted.
 ///

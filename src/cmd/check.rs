@@ -76,7 +76,7 @@ pub fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
         match scripts_at(path) {
             Ok(files) if files.is_empty() => checked.push(unread(path, "it contains no .smt2 files".to_owned())),
             Ok(files) if args.jobs.get() > 1 => {
-                let pool = rayon::ThreadPoolBuilder::new().num_threads(args.jobs.get()).build()?;
+                let pool = crate::threads::thread_pool(args.jobs.get())?;
                 pool.install(|| checked.par_extend(files.par_iter().map(|file| check(file, args))));
             }
             Ok(files) => checked.extend(files.iter().map(|file| check(file, args))),

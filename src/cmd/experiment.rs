@@ -45,8 +45,7 @@ pub enum Action {
     Tables(tables::TablesArgs),
     /// Cancel an experiment's cluster jobs; their recorded results are kept
     Cancel(slurm::CancelArgs),
-    /// Run one task of an experiment; `run` and cluster jobs call this
-    #[command(hide = true)]
+    /// Run or resume a single run of an experiment that was started
     Task(task::TaskArgs),
     /// Succeed if a script shows a defect; external reducers use this as their test
     #[command(hide = true)]

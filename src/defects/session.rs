@@ -89,7 +89,7 @@ impl Session {
         limits: ConfirmSettings,
         known: Vec<Pattern>,
         jobs: usize,
-    ) -> Result<Self, rayon::ThreadPoolBuildError> {
+    ) -> anyhow::Result<Self> {
         let Solvers { target, reference, further, verifiers, fragment } = solvers;
         let setting = Setting {
             conditions: Conditions {
@@ -117,7 +117,7 @@ impl Session {
             setting,
             sampler: Sampler::default(),
             quick: OnceLock::new(),
-            pool: rayon::ThreadPoolBuilder::new().num_threads(jobs).build()?,
+            pool: crate::threads::thread_pool(jobs)?,
         })
     }
 

@@ -107,7 +107,9 @@ pub enum ExperimentError {
         count: usize,
     },
     /// There is no run of this name.
-    #[error("the experiment has no run `{name}`; `experiment status --json` lists arms and repeats")]
+    #[error(
+        "the experiment has no run `{name}`; a run is named ARM/NNN or ARM/DEFECT/NNN, such as default/001, and `experiment status --json` lists them"
+    )]
     NoSuchRun {
         /// The name that was asked for.
         name: String,

@@ -64,7 +64,7 @@ fn write_scripts<W>(
     workspace: impl Fn() -> W + Sync,
     make: impl Fn(&mut W, usize, &mut String) -> anyhow::Result<()> + Sync,
 ) -> anyhow::Result<()> {
-    let pool = crate::job::thread_pool(jobs)?;
+    let pool = crate::threads::thread_pool(jobs)?;
     // A round holds one chunk per thread in memory, and is written in order.
     for round in (1..=count).step_by(CHUNK * jobs) {
         let starts: Vec<usize> = (0..jobs).map(|job| round + job * CHUNK).filter(|&start| start <= count).collect();

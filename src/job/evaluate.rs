@@ -145,7 +145,7 @@ pub fn run(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<Eval
         return Ok(EvaluatedFiles { entries, ended: Ok(()) });
     }
     let evaluator = evaluator(args, interrupt)?;
-    let pool = crate::job::thread_pool(args.jobs.get())?;
+    let pool = crate::threads::thread_pool(args.jobs.get())?;
     let ended = evaluate(&evaluator, &inputs, &mut entries, &pool, interrupt)
         .and_then(|()| again::run_again(args, &evaluator, &inputs, &pool, interrupt));
     let ended = ended.map(|totals| entries.extend(totals.map(|together| Some(Entry::Together { together }))));

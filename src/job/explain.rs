@@ -97,7 +97,7 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     let observed = Observed { cpu: args.observe_limit, soft: args.observe_soft_limit };
     let scaled = Limits { each: args.limit, all: args.budget };
     let explainer = Explainer::open(&target, named, (observed, scaled), &profiles, &cache, interrupt)?;
-    let pool = crate::job::thread_pool(args.jobs.get())?;
+    let pool = crate::threads::thread_pool(args.jobs.get())?;
     let explanation = Explanation {
         where_time_goes: explainer.where_time_goes(&script, relative.as_ref(), interrupt)?,
         growth: explainer.growth(&script, (&prover, &reference), &pool, interrupt)?,

@@ -84,7 +84,7 @@ impl Begun {
         interrupt: &Interrupt,
     ) -> anyhow::Result<(Outcome, anyhow::Result<()>)> {
         let Begun { args, seeds, before, out, .. } = self;
-        let pool = crate::job::thread_pool(args.jobs.get())?;
+        let pool = crate::threads::thread_pool(args.jobs.get())?;
         let order = args.shuffle.then(|| seeds.shuffled(args.seed));
         let plan = Plan {
             instances: args.instances(),

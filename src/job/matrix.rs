@@ -97,7 +97,7 @@ fn measured(
     interrupt: &Interrupt,
 ) -> anyhow::Result<Matrix> {
     let provers: Vec<&dyn Prover> = provers.iter().map(|prover| prover as &dyn Prover).collect();
-    let pool = crate::job::thread_pool(args.jobs.get())?;
+    let pool = crate::threads::thread_pool(args.jobs.get())?;
     let runs = args.out.as_ref().map(|folder| Table::open(&folder.join(RUNS))).transpose()?.map(Mutex::new);
     let failure = Mutex::new(None);
     let measure = if args.answers { Measure::Answers } else { Measure::Time };

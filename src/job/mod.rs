@@ -29,13 +29,6 @@ pub mod triage;
 
 use std::io::Write;
 
-use anyhow::Context;
-
-/// A pool of `jobs` worker threads.
-pub(crate) fn thread_pool(jobs: usize) -> anyhow::Result<rayon::ThreadPool> {
-    rayon::ThreadPoolBuilder::new().num_threads(jobs).build().context("cannot start threads")
-}
-
 /// Writes a value as indented JSON, followed by a line break.
 pub(crate) fn write_json(output: &mut dyn Write, value: &(impl serde::Serialize + ?Sized)) -> anyhow::Result<()> {
     serde_json::to_writer_pretty(&mut *output, value)?;

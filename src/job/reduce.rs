@@ -157,7 +157,7 @@ pub(crate) fn run_with(args: &ReduceRequest, good: &GoodVersion, interrupt: &Int
         script = without;
     }
     check_place(args)?;
-    let pool = crate::job::thread_pool(args.jobs.get())?;
+    let pool = crate::threads::thread_pool(args.jobs.get())?;
     let shop = Workshop {
         args,
         input: &script,

@@ -1,4 +1,4 @@
-//! `result_set.csv`: the final population at a higher limit, one row after the other, so that a stop loses one run.
+//! `result_set.csv`: the final population at a higher limit, one row after the other, so that a stop loses only the runs under way.
 
 use std::collections::BTreeMap;
 

@@ -1,10 +1,16 @@
 //! `experiment task`, started by hand with several jobs.
 
 use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Stdio;
+use std::time::Duration;
 
 use mulstringfuzz::record::format::ResultRow;
 use mulstringfuzz::record::{read_population, read_rows};
+use nix::sys::signal::{Signal, kill};
+use nix::unistd::Pid;
 
+use crate::support::experiment::{text, until};
 use crate::support::folder::{Folder, has};
 
 const TINY: &str = r#"
@@ -17,30 +23,82 @@ arm = [{ name = "default" }]
 "#;
 const TASK: &str = "experiment task out --run default/001";
 const RUN: &str = "out/runs/default/001";
+const RESULTS: &str = "out/runs/default/001/result_set.csv";
+const SLOW: &str = r#"(declare-fun a () String)(declare-fun b () Int)(assert (= "a" (str.substr a 0 b)))(check-sat)"#;
+
+fn finished(specification: &str) -> Folder {
+    let folder = Folder::new("", &["z3str3", "cvc4"]);
+    folder.write("tiny.toml", specification);
+    folder.run("experiment run tiny.toml --out out");
+    folder
+}
+
+fn measured(folder: &Folder) -> Vec<u32> {
+    read_rows::<ResultRow>(&folder.path(RESULTS)).expect("a result set").iter().map(|row| row.id).collect()
+}
+
+/// The folders in `/proc` of the solvers that this process has started.
+fn solvers_of(parent: u32) -> Vec<PathBuf> {
+    let says = |process: &Path, file: &str, part: &str| {
+        fs::read_to_string(process.join(file)).is_ok_and(|it| it.contains(part))
+    };
+    let processes = fs::read_dir("/proc").expect("the processes").flatten().map(|entry| entry.path());
+    processes.filter(|it| says(it, "status", &format!("PPid:\t{parent}\n")) && says(it, "cmdline", ".smt2")).collect()
+}
 
 #[test]
 fn several_jobs_search_and_then_measure_each_missing_member_once() {
-    let folder = Folder::new("", &["z3str3", "cvc4"]);
-    folder.write("tiny.toml", TINY);
-    folder.run("experiment run tiny.toml --out out");
-    has(&folder.read(&format!("{RUN}/environment.json")), &[r#""jobs": 1"#]);
+    let folder = finished(TINY);
     fs::remove_dir_all(folder.path(RUN)).expect("a folder");
     has(&folder.ends(2, &format!("{TASK} --jobs 0")), &["--jobs"]);
-
-    let results = format!("{RUN}/result_set.csv");
     let finish = || {
-        folder.run(&format!("{TASK} --jobs 3"));
-        let rows: Vec<ResultRow> = read_rows(&folder.path(&results)).expect("a result set");
-        let mut measured: Vec<u32> = rows.iter().map(|row| row.id).collect();
-        measured.sort_unstable();
+        has(&folder.run(&format!("{TASK} --jobs 3")), &["default/001 is finished"]);
+        let mut ids = measured(&folder);
+        ids.sort_unstable();
         let members: Vec<u32> = read_population(&folder.path(RUN)).expect("a population").into_keys().collect();
-        assert_eq!((measured.len(), measured), (6, members));
+        assert_eq!((ids.len(), ids), (6, members));
     };
     finish();
     has(&folder.read(&format!("{RUN}/environment.json")), &[r#""jobs": 3"#]);
 
-    let kept: String = folder.read(&results).split_inclusive('\n').take(3).collect();
-    folder.write(&results, &kept);
+    let kept: String = folder.read(RESULTS).split_inclusive('\n').take(3).collect();
+    folder.write(RESULTS, &kept);
+    // These would fail if they ran again.
+    for id in measured(&folder) {
+        folder.write(&format!("{RUN}/population/{id:06}.smt2"), "(");
+    }
     finish();
-    assert!(folder.read(&results).starts_with(&kept), "measured members ran again");
+    assert!(folder.read(RESULTS).starts_with(&kept));
+    has(&folder.ends(2, "experiment task out --run default/1"), &["such as default/001"]);
+}
+
+#[test]
+fn members_are_measured_at_once_and_an_interrupt_records_none_of_them() {
+    let folder = finished(TINY);
+    folder.write("out/experiment.toml", folder.read("out/experiment.toml").replace("200ms", "10m"));
+    fs::remove_file(folder.path(RESULTS)).expect("a file");
+    for path in read_population(&folder.path(RUN)).expect("a population").into_values() {
+        fs::write(path, SLOW).expect("a script");
+    }
+    let task = folder.command(&format!("{TASK} --jobs 3")).stderr(Stdio::piped()).spawn().expect("it starts");
+    let solvers = until(
+        "three solvers",
+        Duration::from_mins(2),
+        || Some(solvers_of(task.id())).filter(|it| it.len() == 3),
+        String::new,
+    );
+    kill(Pid::from_raw(i32::try_from(task.id()).expect("a process number")), Signal::SIGINT).expect("it runs");
+    let output = task.wait_with_output().expect("it ends");
+    assert_eq!(output.status.code(), Some(130));
+    has(&text(&output), &["interrupted; run the same command to resume"]);
+    assert_eq!(measured(&folder), [0; 0]);
+    assert!(solvers.iter().all(|solver| !solver.exists()), "a solver stayed behind");
+}
+
+#[test]
+fn a_search_with_a_budget_of_wall_time_gets_one_core() {
+    let folder = finished(&TINY.replace("generations = 1", r#"generations = 1, budget = "1m""#));
+    fs::remove_dir_all(folder.path(RUN)).expect("a folder");
+    has(&folder.ends(2, &format!("{TASK} --jobs 2")), &["wall time", "leave out --jobs"]);
+    assert!(!folder.path(RUN).exists());
 }

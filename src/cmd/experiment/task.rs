@@ -16,11 +16,11 @@ pub struct TaskArgs {
     /// The experiment's folder
     #[arg(value_name = "DIR")]
     folder: PathBuf,
-    /// The task, counted from 0
-    #[arg(long, value_name = "N", required_unless_present = "run", conflicts_with = "run")]
+    /// The run by its number in the plan, from 0, instead of --run
+    #[arg(long, value_name = "N", conflicts_with = "run")]
     index: Option<usize>,
-    /// The task by its run directory, ARM/NNN or ARM/DEFECT/NNN
-    #[arg(long, value_name = "RUN")]
+    /// The run by its folder in DIR/runs: ARM/NNN or ARM/DEFECT/NNN
+    #[arg(long, value_name = "RUN", required_unless_present = "index")]
     run: Option<String>,
     /// Scripts at once in a campaign's search and in the measurement of its result set
     #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>)]

@@ -48,7 +48,7 @@ fn recorded(
 ) -> anyhow::Result<Option<External>> {
     let script = read(instance, asked.dialect)?;
     let bytes = fs::metadata(instance).with_context(|| format!("cannot read {}", instance.display()))?.len();
-    let pool = crate::job::thread_pool(1)?;
+    let pool = crate::threads::thread_pool(1)?;
     let before = own_cpu_seconds();
     let seconds = || meter.spent().solver_seconds + own_cpu_seconds() - before;
     let plan = Plan {

@@ -22,7 +22,6 @@ use crate::job::input::read_script;
 use crate::job::instances::{instances_in, scripts_at};
 use crate::job::place::remove_folder;
 use crate::job::solvers::provided;
-use crate::job::thread_pool;
 use crate::oracle::OracleError;
 use crate::random::rng_for;
 use crate::record::{RunDirectory, names, read_json, write_atomically};
@@ -33,6 +32,7 @@ use crate::solver::fragments::{LOGIC, shared_fragment};
 use crate::solver::installed::Solver;
 use crate::solver::process::{self, Command, Interrupt, Limits};
 use crate::solver::provision::{Cache, known_profiles};
+use crate::threads::thread_pool;
 
 /// In an arm's folder: the planted copy, the run, the mark that it has ended, and its labels.
 const COPY: &str = "z3";

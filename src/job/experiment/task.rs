@@ -6,18 +6,17 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use anyhow::Context;
+use anyhow::{Context, ensure};
 use rayon::prelude::*;
 
 use super::{coverage::Covering, hunt::Hunt, triage};
 use crate::campaign::Reserve;
 use crate::console::Console;
-use crate::evaluate::time;
+use crate::evaluate::{EvaluateError, time};
 use crate::exit::Status;
-use crate::experiment::{ExperimentFolder, Phase, Runs};
+use crate::experiment::{ExperimentFolder, Phase, Runs, Task};
 use crate::job::fuzz::{self, Asked};
 use crate::job::recorded::{check_same, load_theories, recorded};
-use crate::job::thread_pool;
 use crate::record::format::ResultRow;
 use crate::record::{ResultSet, RunDirectory, names, read_population};
 use crate::smtlib::parser::{self, ParseOptions};
@@ -25,6 +24,7 @@ use crate::solver::installed::Solver;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::SolverSpec;
 use crate::solver::provision::{Cache, find, known_profiles};
+use crate::threads::thread_pool;
 
 /// A task to be run.
 #[derive(Clone, Debug)]
@@ -57,37 +57,60 @@ pub(crate) fn run_with(args: &TaskRequest, jobs: NonZeroUsize, interrupt: &Inter
         (Some(name), _) => plan.named(name)?,
         (None, index) => plan.task(index.unwrap_or_default())?,
     };
-    let root = folder.run(&task);
-    wait_until_free(&root, args.wait_for_lock.unwrap_or_default(), interrupt);
+    wait_until_free(&folder.run(&task), args.wait_for_lock.unwrap_or_default(), interrupt);
+    let console = Console::new(1);
+    let status = match finish(&folder, task, args.profiles.as_deref(), jobs, &console, interrupt) {
+        Err(error) if matches!(error.downcast_ref(), Some(EvaluateError::Interrupted)) => Status::Interrupted,
+        status => status?,
+    };
+    console.close();
+    console.say(&match status {
+        Status::Interrupted => "interrupted; run the same command to resume".to_owned(),
+        _ => format!("{task} is finished; `experiment run` finishes the other runs and writes the tables"),
+    });
+    Ok(status)
+}
+
+/// Takes the task through the phases that it has left.
+fn finish(
+    folder: &ExperimentFolder,
+    task: Task<'_>,
+    profiles: Option<&Path>,
+    jobs: NonZeroUsize,
+    console: &Console,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Status> {
+    let (plan, root) = (folder.plan(), folder.run(&task));
     let campaigns = match &plan.runs {
         Runs::Campaigns(campaigns) => campaigns,
         Runs::Coverage(coverages) => {
-            let profiles = args.profiles.as_deref();
             let covering = Covering { coverages, arm: task.arm, seed: plan.seed_of(task.repeat), profiles };
             return covering.run(&root, interrupt).with_context(|| format!("run {task}"));
         }
         Runs::Hunts(hunts) => {
-            let (seed, profiles) = (plan.seed_of(task.repeat), args.profiles.as_deref());
-            let hunt = Hunt { folder: &folder, hunts, task, seed, profiles };
+            let hunt = Hunt { folder, hunts, task, seed: plan.seed_of(task.repeat), profiles };
             return hunt.run(&root, interrupt).with_context(|| format!("run {task}"));
         }
     };
     let phase = || anyhow::Ok(folder.state(&task)?.phase);
-    let console = Console::new(1);
     if phase()? < Phase::Measuring {
         let settings = campaigns.settings(task.arm, plan.seed_of(task.repeat));
+        ensure!(
+            jobs.get() == 1 || settings.budget.is_none(),
+            "run {task} has a `budget` of wall time, so more cores would favour it over the others: leave out --jobs"
+        );
         let asked = Asked {
             settings,
             screening: fuzz::ScreeningAsked::default(),
-            profiles: args.profiles.as_deref(),
+            profiles,
             known: &[],
             jobs: jobs.get(),
             reserve: Reserve::default(),
         };
         let report = if root.join(names::CONFIG).is_file() {
-            fuzz::resume(asked, &root, interrupt, &console)
+            fuzz::resume(asked, &root, interrupt, console)
         } else {
-            fuzz::begin(asked, &root, interrupt, &console)
+            fuzz::begin(asked, &root, interrupt, console)
         };
         console.close();
         report.with_context(|| format!("run {task}"))?;
@@ -96,14 +119,15 @@ pub(crate) fn run_with(args: &TaskRequest, jobs: NonZeroUsize, interrupt: &Inter
         return Ok(Status::Interrupted);
     }
     if phase()? == Phase::Measuring {
-        measure(&root, args.profiles.as_deref(), campaigns.measure_limit, jobs, interrupt)
+        console.say(&format!("measuring the result set of {task}"));
+        measure(&root, profiles, campaigns.measure_limit, jobs, interrupt)
             .with_context(|| format!("measuring {task}"))?;
     }
     if phase()? == Phase::Triaging
         && let Some(settings) = campaigns.triage(task.arm)
     {
-        triage::run(&root, args.profiles.as_deref(), &settings, interrupt)
-            .with_context(|| format!("the triage of {task}"))?;
+        console.say(&format!("triaging {task}"));
+        triage::run(&root, profiles, &settings, interrupt).with_context(|| format!("the triage of {task}"))?;
     }
     Ok(if phase()? == Phase::Finished { Status::Done } else { Status::Interrupted })
 }

@@ -2,8 +2,6 @@
 
 use std::time::Duration;
 
-use anyhow::Context;
-
 use super::roles::Roles;
 use crate::campaign::Source;
 use crate::config::{Config, Screening};
@@ -55,7 +53,7 @@ impl Bench {
         let solvers = Solvers { target: target.clone(), reference: reference.clone(), further, verifiers, fragment };
         let limits = ConfirmSettings::new(config.confirm.limit, config.limit);
         Ok(Bench {
-            session: Session::new(solvers, limits, config.known_patterns(), jobs).context("cannot start threads")?,
+            session: Session::new(solvers, limits, config.known_patterns(), jobs)?,
             rungs: None,
             unknown_counts: false,
             compares_work: false,

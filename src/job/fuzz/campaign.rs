@@ -16,7 +16,6 @@ use crate::generator::stringfuzz::Stringbreak;
 use crate::generator::{Generator, Grammar, graded, grammar, is_about_strings};
 use crate::job::known::add_known;
 use crate::job::recorded::{load_theories, recorded};
-use crate::job::thread_pool;
 use crate::record::format::{Aftermath, LineTable};
 use crate::record::{
     Journal, OBSERVATION_LOG, ObservationLog, RecordError, Recorder, RunDirectory, TOLD, names, read_lines,
@@ -26,6 +25,7 @@ use crate::search::Strategy;
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::script::Script;
 use crate::solver::process::{Interrupt, Limits, inherited_limits_below};
+use crate::threads::thread_pool;
 use crate::trace;
 
 /// What a campaign is to be, before solvers are asked.

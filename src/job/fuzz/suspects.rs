@@ -61,7 +61,7 @@ pub(super) fn judge_suspects(
         provers(&config.target, &config.reference, &read_screening(root)?.further_references, profiles)?;
     let provers: Vec<&dyn Prover> = provers.iter().map(|prover| prover as &dyn Prover).collect();
     let Allowance { cpu, deadline, jobs } = allowance;
-    let pool = crate::job::thread_pool(jobs.get())?;
+    let pool = crate::threads::thread_pool(jobs.get())?;
     // The allowance is for this process: what an earlier one spent does not count.
     let budget = Some(cpu.saturating_add(before.tally.spent()));
     let plan = Plan { budget, by_seed: true, ..Plan::new(config.limit, &pool) };

@@ -65,7 +65,7 @@ impl Regress {
     fn test_all(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
         let tests = self.suite.tests(self.witnesses)?;
         let target = InstalledProver::new(provided(&self.target, &self.suite.profiles()?, interrupt)?);
-        let pool = crate::job::thread_pool(self.jobs.get())?;
+        let pool = crate::threads::thread_pool(self.jobs.get())?;
         let results: Vec<Tested> =
             pool.install(|| tests.par_iter().map(|test| test.run(&target, interrupt)).collect::<Result<_, _>>())?;
         let [passed, failed, errors] = [Outcome::Pass, Outcome::Fail, Outcome::Error]

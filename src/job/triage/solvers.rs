@@ -1,7 +1,5 @@
 //! Finds the solvers of a triage.
 
-use anyhow::Context;
-
 use super::TriageRequest;
 use super::gather::runs_of_these_solvers;
 use crate::defects::{Session, Solvers};
@@ -42,7 +40,7 @@ pub(super) fn session(args: &TriageRequest, known: Vec<Pattern>, interrupt: &Int
         reference,
     };
     let limits = ConfirmSettings::new(args.confirm_limit.unwrap_or(args.limit * CONFIRM_FACTOR), args.limit);
-    let mut session = Session::new(solvers, limits, known, args.jobs.get()).context("cannot start threads")?;
+    let mut session = Session::new(solvers, limits, known, args.jobs.get())?;
     session.also = provers(&args.also, &profiles, interrupt)?;
     if !args.no_explain {
         let observed = Observed { cpu: args.limit, soft: 0 };

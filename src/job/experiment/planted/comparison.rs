@@ -11,9 +11,9 @@ use crate::experiment::Discovery;
 use crate::experiment::planted::comparison::{Trials, table};
 use crate::experiment::planted::{Arm, Planted, Scale};
 use crate::job::place::remove_folder;
-use crate::job::thread_pool;
 use crate::record::{read_json, write_atomically};
 use crate::solver::process::Interrupt;
+use crate::threads::thread_pool;
 
 /// In the folder of a run that has ended: the solver seconds to each cause.
 const FOUND: &str = "found.json";
