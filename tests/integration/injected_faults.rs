@@ -21,8 +21,8 @@ use tempfile::TempDir;
 use crate::support::faults::{Kind, at_change, with_jumping_calendar, with_sleeping_machine};
 use crate::support::shell_solver::{EXPERIMENT, solver_that};
 
-/// Far above what anything takes on a busy machine: a guard against waiting for ever.
-const PATIENCE: Duration = Duration::from_secs(200);
+/// A guard against waiting for ever. The longest wait is for a search of up to a CPU minute, on a share of one core.
+const PATIENCE: Duration = Duration::from_mins(10);
 /// Answers as a solver does to what it is asked besides.
 const READY: &str = "echo sat; if grep -q get-model \"$1\"; then echo '()'; fi";
 /// Endless on some scripts, and wrong on others.
