@@ -6,6 +6,7 @@ use super::run::Run;
 use crate::experiment::{ExperimentFolder, Runs, names as layout};
 use crate::record::{RunDirectory, names, version};
 use crate::report::error::ReportError;
+use crate::report::figure::letters::can_draw;
 
 /// The most characters of a label that leave room for the plot beside it.
 const LONGEST_LABEL: usize = 40;
@@ -112,7 +113,7 @@ impl Study {
         self.arms.iter().flat_map(|arm| &arm.runs)
     }
 
-    /// What readers see for an arm: its label in the plan, or its name if that label is blank, too long or not unique.
+    /// What readers see for an arm: its label in the plan, or its name if a plot could not tell it apart by that.
     pub(crate) fn label<'a>(&'a self, arm: &'a Arm) -> &'a str {
         let planned = |arm: &'a Arm| {
             let arms = self.experiments.iter().flat_map(|experiment| &experiment.folder.plan().arms);
@@ -123,7 +124,8 @@ impl Study {
         let label = planned(arm);
         let is_shared =
             self.arms.iter().any(|other| other.name != arm.name && (other.name == label || planned(other) == label));
-        if is_shared || !(1..=LONGEST_LABEL).contains(&label.chars().count()) { &arm.name } else { label }
+        let is_legible = (1..=LONGEST_LABEL).contains(&label.chars().count()) && can_draw(label);
+        if is_legible && !is_shared { label } else { &arm.name }
     }
 
     /// Whether arms are compared.

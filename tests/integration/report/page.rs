@@ -85,6 +85,8 @@ fn plots_show_an_arms_label_unless_it_would_not_tell_the_arm_apart_and_their_dat
     let (longest, long) = ("x".repeat(40), "x".repeat(41));
     for (label, shown) in [
         ("<i>A & B", "<i>A & B"),
+        ("Défaut", "Défaut"),
+        ("随机", "stringfuzz"),
         ("Other", "stringfuzz"),
         (" ", "stringfuzz"),
         (&longest, &longest),
