@@ -62,7 +62,7 @@ impl Console {
     /// A console for so many jobs; silent if nobody wants to see progress.
     pub fn new(jobs: usize) -> Self {
         let standing = Shared::default();
-        standing.lock().begun = vec![None; jobs];
+        standing.lock().begun = vec![None; crate::threads::bounded(jobs)];
         let view = if !tells_progress() {
             View::Silent
         } else if is_terminal() {

@@ -47,7 +47,7 @@ impl Fuzzer {
             variant: None,
             objectives: Vec::new(),
             known: Vec::new(),
-            jobs: crate::solver::cores(),
+            jobs: crate::threads::cores(),
             interrupt: Interrupt::new(),
         }
     }

@@ -29,7 +29,7 @@ pub struct Reducer {
 
 impl Default for Reducer {
     fn default() -> Self {
-        Reducer { jobs: crate::solver::cores(), max_tests: u64::MAX, interrupt: Interrupt::new() }
+        Reducer { jobs: crate::threads::cores(), max_tests: u64::MAX, interrupt: Interrupt::new() }
     }
 }
 

@@ -29,7 +29,7 @@ impl Triager {
             reference: reference.to_owned(),
             limit: Duration::from_secs(1),
             budget: None,
-            jobs: crate::solver::cores(),
+            jobs: crate::threads::cores(),
             interrupt: Interrupt::new(),
         }
     }

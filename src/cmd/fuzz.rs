@@ -280,7 +280,7 @@ impl FuzzArgs {
     }
 
     fn jobs(&self) -> NonZeroUsize {
-        self.jobs.unwrap_or_else(crate::solver::cores)
+        self.jobs.unwrap_or_else(crate::threads::cores)
     }
 }
 

@@ -79,7 +79,7 @@ impl From<&Solver> for Row {
 /// # Errors
 /// The first solver's error, a `ProvisionError` unless the profiles cannot be read or `output` not be written.
 pub fn run(args: &SetupArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
-    let jobs = args.jobs.map_or_else(|| crate::solver::cores().get(), Into::into);
+    let jobs = crate::threads::bounded(args.jobs.unwrap_or_else(crate::threads::cores).get());
     let (ready, failure) = set_up(&args.wanted()?, args.profiles.as_deref(), jobs, interrupt)?;
     let rows: Vec<Row> = ready.iter().map(Row::from).collect();
     print(&rows, args.json, output).context("cannot write the result")?;

@@ -93,8 +93,9 @@ impl Local {
         let queue = Mutex::new(waiting.collect());
         let failures = Mutex::new(Vec::new());
         let worked = std::thread::scope(|scope| {
+            let jobs = crate::threads::bounded(self.jobs);
             let workers: Vec<_> =
-                (0..self.jobs).map(|_| scope.spawn(|| self.work(folder, &queue, &failures, interrupt))).collect();
+                (0..jobs).map(|_| scope.spawn(|| self.work(folder, &queue, &failures, interrupt))).collect();
             let mut since = WATCH_INTERVAL;
             while !workers.iter().all(ScopedJoinHandle::is_finished) {
                 if since >= WATCH_INTERVAL {

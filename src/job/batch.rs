@@ -65,6 +65,7 @@ fn write_scripts<W>(
     make: impl Fn(&mut W, usize, &mut String) -> anyhow::Result<()> + Sync,
 ) -> anyhow::Result<()> {
     let pool = crate::threads::thread_pool(jobs)?;
+    let jobs = pool.current_num_threads();
     // A round holds one chunk per thread in memory, and is written in order.
     for round in (1..=count).step_by(CHUNK * jobs) {
         let starts: Vec<usize> = (0..jobs).map(|job| round + job * CHUNK).filter(|&start| start <= count).collect();

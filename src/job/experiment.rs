@@ -13,3 +13,5 @@ pub mod shown;
 pub mod status;
 pub mod task;
 mod triage;
+
+const INTERRUPTED: &str = "interrupted; run the same command to resume";

@@ -65,7 +65,7 @@ pub(crate) fn provided(spec: &SolverSpec, profiles: &Profiles, interrupt: &Inter
         return Ok(solver);
     }
     let display = SetupStatus::new(spec);
-    let jobs = crate::solver::cores().get();
+    let jobs = crate::threads::cores().get();
     let setup = Setup { profiles, cache: &cache, progress: display.progress(), interrupt, jobs };
     let solver = provide_newest(spec, &setup)?;
     display.done("ready");

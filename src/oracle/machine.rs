@@ -20,7 +20,7 @@ impl Machine {
     pub fn this() -> Machine {
         Machine {
             processor: field_of("/proc/cpuinfo", "model name", ':').unwrap_or_else(unknown),
-            cores: crate::solver::cores().get(),
+            cores: crate::threads::cores().get(),
             system: system(),
         }
     }

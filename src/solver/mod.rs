@@ -12,8 +12,3 @@ pub(crate) mod statistics;
 pub mod tactic;
 pub(crate) mod executor;
 pub(crate) mod gcc;
-
-/// How many solvers can run at once on this machine.
-pub(crate) fn cores() -> std::num::NonZeroUsize {
-    std::thread::available_parallelism().unwrap_or(std::num::NonZeroUsize::MIN)
-}

@@ -10,7 +10,7 @@ use mulstringfuzz::record::{read_population, read_rows};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
-use crate::support::experiment::{text, until};
+use crate::support::experiment::{SLOW, text, until};
 use crate::support::folder::{Folder, has};
 
 const TINY: &str = r#"
@@ -24,7 +24,6 @@ arm = [{ name = "default" }]
 const TASK: &str = "experiment task out --run default/001";
 const RUN: &str = "out/runs/default/001";
 const RESULTS: &str = "out/runs/default/001/result_set.csv";
-const SLOW: &str = r#"(declare-fun a () String)(declare-fun b () Int)(assert (= "a" (str.substr a 0 b)))(check-sat)"#;
 
 fn finished(specification: &str) -> Folder {
     let folder = Folder::new("", &["z3str3", "cvc4"]);

@@ -3,6 +3,7 @@
 use std::fs;
 use std::process::Command;
 
+use crate::support::experiment::SLOW;
 use crate::support::folder::{Folder, has};
 
 const OUT: &str = "runs/overnight-workstation";
@@ -14,7 +15,6 @@ settings = { instrumented = "none", variant = "no-coverage", population = 4, gen
 scale.workstation = { repeats = 1, measure-limit = "200ms" }
 arm = [{ name = "default" }]
 "#;
-const SLOW: &str = r#"(declare-fun a () String)(declare-fun b () Int)(assert (= "a" (str.substr a 0 b)))(check-sat)"#;
 
 #[test]
 fn a_stored_run_gives_the_same_tables_and_can_be_reported_continued_and_triaged() {

@@ -126,3 +126,19 @@ fn runs_without_a_folder_are_numbered() {
         assert!(printed.contains(name) && folder.path().join(name).join("summary.json").is_file(), "{printed}");
     }
 }
+
+#[test]
+fn any_number_of_jobs_is_lowered_with_one_warning() {
+    let folder = folder();
+    for name in ["z3str3", "cvc4"] {
+        installed::solver(name);
+    }
+    for line in [
+        "generate strings -n 3 -o fresh",
+        "fuzz --pop 2 --evaluations 2 --no-confirm --no-learn --no-hunt -o run",
+        "setup cvc4",
+    ] {
+        let printed = run(folder.path(), &format!("{line} -j {}", usize::MAX), 0);
+        assert_eq!(printed.matches("is too many for this machine").count(), 1, "{line}: {printed}");
+    }
+}

@@ -94,7 +94,7 @@ impl RunRequest {
         interrupt: &Interrupt,
     ) -> anyhow::Result<Vec<Failure>> {
         self.check_solvers(folder)?;
-        let cores = || crate::solver::cores().get();
+        let cores = || crate::threads::cores().get();
         let local = Local { worker: self.worker()?, jobs: jobs.map_or_else(cores, NonZeroUsize::get) };
         Ok(local.run(folder, interrupt, &mut watch(console))?)
     }
@@ -146,7 +146,7 @@ impl RunRequest {
             tracing::info!(tables = %place.display(), "tables written");
         }
         if interrupt.is_set() {
-            console.say("interrupted; run the same command to resume");
+            console.say(super::INTERRUPTED);
             return Ok(Status::Interrupted);
         }
         if let Some(Failure { task, reason, code }) = failures.first() {

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, ensure};
 use rayon::prelude::*;
 
-use super::{coverage::Covering, hunt::Hunt, triage};
+use super::{INTERRUPTED, coverage::Covering, hunt::Hunt, triage};
 use crate::campaign::Reserve;
 use crate::console::Console;
 use crate::evaluate::{EvaluateError, time};
@@ -58,14 +58,14 @@ pub(crate) fn run_with(args: &TaskRequest, jobs: NonZeroUsize, interrupt: &Inter
         (None, index) => plan.task(index.unwrap_or_default())?,
     };
     wait_until_free(&folder.run(&task), args.wait_for_lock.unwrap_or_default(), interrupt);
-    let console = Console::new(1);
+    let console = Console::new(jobs.get());
     let status = match finish(&folder, task, args.profiles.as_deref(), jobs, &console, interrupt) {
         Err(error) if matches!(error.downcast_ref(), Some(EvaluateError::Interrupted)) => Status::Interrupted,
         status => status?,
     };
     console.close();
     console.say(&match status {
-        Status::Interrupted => "interrupted; run the same command to resume".to_owned(),
+        Status::Interrupted => INTERRUPTED.to_owned(),
         _ => format!("{task} is finished; `experiment run` finishes the other runs and writes the tables"),
     });
     Ok(status)

@@ -159,7 +159,7 @@ impl Executor for Forking {
     }
 }
 
-static LANES: LazyLock<usize> = LazyLock::new(|| crate::solver::cores().get().div_ceil(THREADS_PER_LANE));
+static LANES: LazyLock<usize> = LazyLock::new(|| crate::threads::cores().get().div_ceil(THREADS_PER_LANE));
 
 /// Which of the servers of one kind this thread uses.
 fn lane() -> usize {

@@ -15,6 +15,9 @@ pub(crate) const POPULATION: u64 = 5;
 pub(crate) const GENERATIONS: u64 = 4;
 /// The runs, in the order of the plan.
 pub(crate) const RUNS: [&str; 4] = ["default/001", "random/001", "default/002", "random/002"];
+/// A script that Z3str3 does not answer.
+pub(crate) const SLOW: &str =
+    r#"(declare-fun a () String)(declare-fun b () Int)(assert (= "a" (str.substr a 0 b)))(check-sat)"#;
 
 /// The experiment with this CPU limit of the search.
 pub(crate) fn spec(limit: &str) -> String {
