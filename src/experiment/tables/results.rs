@@ -19,8 +19,8 @@ const COLUMNS: [Measure; 8] = [
     Measure::CORE_SECONDS,
 ];
 /// What the column of the triage is.
-const TOLD: &str = " Distinct: defects that remain after a triage has deduplicated and confirmed all candidates of \
-     the run, within its own budget of solver time.";
+const TOLD: &str = " Distinct: defects that a triage has deduplicated and confirmed, within its own budget of \
+     solver time. It is a lower bound if that budget ends before the run's candidates do.";
 /// What stands where there is no number.
 const NONE: &str = "–";
 

@@ -40,13 +40,13 @@ pub(super) fn write(out: &mut String, study: &Study, folded: bool) {
     if folded {
         out.push_str("<details class=\"fold\"><summary>All candidates and defects as they were found</summary>\n");
     }
-    write_all(out, study);
+    write_all(out, study, folded);
     if folded {
         out.push_str("</details>\n");
     }
 }
 
-fn write_all(out: &mut String, study: &Study) {
+fn write_all(out: &mut String, study: &Study, triaged: bool) {
     let _ = writeln!(
         out,
         "<p>A <em>candidate</em> is an instance that the target could not answer within the search limit while the \
@@ -58,8 +58,9 @@ fn write_all(out: &mut String, study: &Study) {
     for arm in &study.arms {
         let (found, refuted) = of_runs(&arm.runs);
         let confirmed = found.iter().filter(|one| one.is_confirmed()).count();
-        let summary =
-            format!("{confirmed} confirmed, {}, {refuted} refuted", count(found.len() - confirmed, "candidate"));
+        let others = format!("{}, {refuted} refuted", count(found.len() - confirmed, "candidate"));
+        // An experiment's triage confirms in its own folder, so "0 confirmed" would contradict the list above.
+        let summary = if triaged && confirmed == 0 { others } else { format!("{confirmed} confirmed, {others}") };
         if study.compares() {
             let _ = writeln!(
                 out,

@@ -24,7 +24,8 @@ pub(super) fn write(out: &mut String, study: &Study) -> bool {
     let found = causes::of(study);
     let _ = writeln!(
         out,
-        "<h3>Distinct defects</h3>\n<p>{}, one for each confirmed cause. Each has a report under its number in its run's directory.</p>",
+        "<h3>Distinct defects</h3>\n<p>{}, one for each confirmed cause. Each has a report in its run's \
+         <code>defects/NNN</code> or <code>triage/clusters/NNN</code>.</p>",
         count(found.len(), "distinct defect")
     );
     let stopped = study.runs().filter(|run| run.triaged.as_ref().is_some_and(|triaged| triaged.stopped.is_some()));

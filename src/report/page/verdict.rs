@@ -16,6 +16,8 @@ use crate::solver::answer::Answer;
 const MANY_INVALID: f64 = 0.1;
 /// A smaller share of the CPU time in the solvers is worth a warning.
 const LOW_SOLVER_SHARE: f64 = 0.8;
+/// Runs whose charged solver times differ by at most this share are comparable, whatever stopped them.
+const CHARGED_TOLERANCE: f64 = 0.05;
 
 /// Writes the strip.
 pub(super) fn write(out: &mut String, study: &Study) {
@@ -65,10 +67,7 @@ fn numbers(study: &Study) -> Vec<(String, String, String)> {
     let limit = results.iter().map(|member| member.limit_seconds).fold(0.0, f64::max);
     let lines: Vec<u64> = study.runs().filter_map(Run::total_lines).collect();
     let solver: f64 = study.runs().map(Run::all_solver_seconds).sum();
-    let charged: f64 = study
-        .runs()
-        .map(|run| run.summary.as_ref().map_or(0.0, |it| it.charged_seconds).max(run.charged_seconds()))
-        .sum();
+    let charged: f64 = study.runs().map(charged).sum();
     let whole = |number: usize| grouped(number as f64, 0);
     let mut cards = vec![
         (
@@ -231,7 +230,9 @@ fn warnings(study: &Study) -> Vec<String> {
     if study.experiments.is_empty() {
         differ("the population", study.distinct(|run| run.config.population.to_string()));
     }
-    differ("the budget", study.distinct(budget));
+    if !are_charged_alike(study) {
+        differ("the budget", study.distinct(budget));
+    }
     differ(
         "the machine",
         study.distinct(|run| run.environment.as_ref().map_or("unknown".into(), |known| known.machine.to_string())),
@@ -245,6 +246,16 @@ fn warnings(study: &Study) -> Vec<String> {
         warnings.push(format!("{label}: several runs have the same seed, so they are not independent repeats."));
     }
     warnings
+}
+
+fn charged(run: &Run) -> f64 {
+    run.summary.as_ref().map_or(0.0, |it| it.charged_seconds).max(run.charged_seconds())
+}
+
+/// One arm may stop after some generations, and another get that arm's solver time as its budget.
+fn are_charged_alike(study: &Study) -> bool {
+    let most = study.runs().map(charged).fold(0.0, f64::max);
+    study.runs().all(|run| run.is_finished() && charged(run) >= (1.0 - CHARGED_TOLERANCE) * most)
 }
 
 fn budget(run: &Run) -> String {

@@ -8,7 +8,7 @@ use assert_cmd::Command;
 use mulstringfuzz::record::names;
 use mulstringfuzz::report::ReportError;
 
-use super::recorded::{experiment, make_run, make_sized_run, measure_result_set, report, unfinish};
+use super::recorded::{experiment, make_run, make_run_with, make_sized_run, measure_result_set, report, unfinish};
 use crate::support::folder::has;
 
 /// Every plot, with the titles of its axes.
@@ -152,6 +152,19 @@ fn population_sizes_are_compared_where_they_differ() {
 }
 
 #[test]
+fn different_budgets_are_comparable_if_the_runs_got_the_same_solver_time() {
+    let folder = tempfile::tempdir().unwrap();
+    let stops = ["generations = 5", "generations = 5\nevaluations = 1000", "generations = 1"];
+    let [first, alike, shorter] = [0, 1, 2].map(|number| {
+        let root = folder.path().join(number.to_string());
+        make_run_with(&root, &format!("population = 12\n{}", stops[number]));
+        root
+    });
+    let warns = |other| report(&[&first, other], &folder.path().join("report")).1.contains("differ in the budget");
+    assert_eq!((warns(&alike), warns(&shorter)), (false, true));
+}
+
+#[test]
 fn the_same_records_give_the_same_bytes() {
     let folder = experiment();
     let out = folder.path().join("report");
@@ -288,6 +301,7 @@ fn distinct_defects_come_first_reduced_and_what_was_found_is_folded() {
     ];
     assert!(order.windows(2).all(|pair| place(pair[0]) < place(pair[1])), "the reduced instance comes first");
     assert!(page.contains("Found as 001, 004.") && page.contains("Probably the same as 001: the same operators"));
+    assert!(before.contains("0 confirmed, ") && !page.contains("0 confirmed, "));
     assert!(page.contains("stable") && page.contains("not tried"));
     let triage = fs::read_to_string(root.join("triage/triage.json")).unwrap();
     let list: serde_json::Value = serde_json::from_str(&triage).unwrap();

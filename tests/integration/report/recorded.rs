@@ -19,17 +19,19 @@ const PLAN: &str = "title = '<b>two arms</b>'\nreproduces = ''\nbaseline = 'defa
     [[arm]]\nname = 'stringfuzz'\nlabel = 'StringFuzz'\nsettings = { variant = 'stringfuzz' }\n\
     [[arm]]\nname = 'default'\n";
 
+/// Makes a finished run with a limit of 5 s and these lines of settings.
+pub(crate) fn make_run_with(root: &Path, settings: &str) {
+    run(root, &config(&format!("{settings}\nlimit = \"5s\"\n")), &Options::default()).expect("a run");
+}
+
 /// Makes a finished run.
 pub(crate) fn make_run(root: &Path, variant: &str, seed: u64) {
-    let settings =
-        format!("population = 12\ngenerations = 5\nseed = {seed}\nvariant = \"{variant}\"\nlimit = \"5s\"\n");
-    run(root, &config(&settings), &Options::default()).expect("a run");
+    make_run_with(root, &format!("population = 12\ngenerations = 5\nseed = {seed}\nvariant = \"{variant}\""));
 }
 
 /// Makes a finished run of the default variant with a population of this size.
 pub(crate) fn make_sized_run(root: &Path, population: u32, seed: u64) {
-    let settings = format!("population = {population}\ngenerations = 4\nseed = {seed}\nlimit = \"5s\"\n");
-    run(root, &config(&settings), &Options::default()).expect("a run");
+    make_run_with(root, &format!("population = {population}\ngenerations = 4\nseed = {seed}"));
 }
 
 /// An experiment of two arms with two repeats each, in the layout of an experiment's directory.
