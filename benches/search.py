@@ -23,7 +23,7 @@ PAIRS = [("cvc5@1.4.2", "z3@5.4.2"), ("z3@5.5.0", "cvc5@1.4.2"), ("z3str3", "cvc
 SEEDS = [1, 2, 3]
 SEARCH_ALONE = ["--variant", "diverse", "--no-learn", "--no-confirm", "--no-triage", "--no-hunt"]
 TRIVIAL = '(declare-fun x () String)\n(assert (= x "a"))\n(check-sat)\n'
-# The preambles of src/solver/executor/preamble.rs: the header, the command, and the blanks behind a script.
+# The preambles of src/solvers/solver/executor/preamble.rs: the header, the command, and the blanks behind a script.
 WARM_UP = {
     "z3": ("(set-logic QF_S)", "(define-sort |warm up| () Bool)", 2048),
     "cvc5": ("(set-logic QF_SLIA)", "(simplify true)", 0),

@@ -3,7 +3,7 @@
  * The solver starts with its usual command line. Its script file holds a preamble. When the solver has read all of that, or
  * opens an empty file, this library stops it and forks once for each request. A child goes on with the script of its request.
  * Children are made with CLONE_PARENT, so the client waits for them, measures and kills them as it does any solver process.
- * src/solver/process/server.rs is the client. */
+ * src/solvers/solver/process/server.rs is the client. */
 
 #define _GNU_SOURCE
 /* These would rename or inline the functions that are replaced below. */

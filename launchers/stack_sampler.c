@@ -1,7 +1,7 @@
 /* Samples the call stacks of an unchanged, dynamically linked solver. Loaded by LD_PRELOAD; build.rs compiles it into our program.
  *
  * It appends lines to a descriptor. "F number path" names a loaded file. "S number:address ..." is one stack, the innermost
- * frame first, with hexadecimal addresses as the file's symbol table has them. src/explain/sampler.rs reads them. */
+ * frame first, with hexadecimal addresses as the file's symbol table has them. src/defects/explain/sampler.rs reads them. */
 
 #define _GNU_SOURCE
 #include <errno.h>

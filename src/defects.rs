@@ -1,40 +1,11 @@
-//! Slow scripts → one defect per cause. `fuzz`, `triage` and experiments all use this one store and one policy.
-//!
-//! The [`Store`] holds facts about candidates and is only appended to. Causes follow from those facts ([`grouping`]).
-//! [`advance`] does the most useful pending step, and [`views`] writes the folders and lists that users read.
+//! From a suspicious script to a bug report and a regression test. A module uses only those above it.
 
-mod across;
-mod event;
-mod examine;
-mod grouping;
-pub(crate) mod import;
-mod masking;
-mod pending;
-mod plan;
-mod probes;
-mod session;
-mod signature;
-mod steps;
-mod store;
-mod theory;
-pub(crate) mod views;
-
-pub(crate) use across::{OfRun, across_runs};
-pub(crate) use event::{Dismissal, Fact, Form, Found, Reduced, Setting, Stored};
-pub(crate) use examine::{Error, Examine, Runs, Work};
-pub(crate) use masking::without_cause;
-pub(crate) use plan::{Plan, Searched};
-pub(crate) use probes::{MOST_PROBES, probes};
-pub(crate) use session::{Session, Solvers};
-pub(crate) use signature::{Operators, Signature};
-pub(crate) use steps::{Stage, Step, Told, advance, is_pending};
-pub(crate) use store::{Entry, Store};
-
-/// The list of the store in a folder, or why it cannot be read. For the fuzz target of stored files.
-#[doc(hidden)]
-pub fn list_of_store(folder: &std::path::Path) -> Result<Option<String>, crate::record::RecordError> {
-    Ok(Store::read(folder)?.map(|store| views::List::of(&store, None).markdown()))
-}
-
-#[cfg(test)]
-mod tests;
+pub mod oracle; // what is slow or wrong, and its confirmation
+pub mod reduce; // a large script → a small one that keeps a property
+pub mod known; // patterns of known defects
+pub mod matrix; // the same scripts on many solvers
+pub mod explain; // where a slow run's time goes, and how it grows
+pub mod triage; // what the reports on defects say, and their order
+pub mod hunt; // the search for wrong answers and crashes
+pub(crate) mod guard; // defects as regression tests: pass or fail, bisection, export
+pub(crate) mod store; // slow scripts → one defect per cause

@@ -14,7 +14,7 @@ use mulstringfuzz::status::Standing;
 use mulstringfuzz_fuzz::{byte_parts, file, folder};
 use sha2::{Digest, Sha256};
 
-/// A frame, as `src/record/frame.rs` describes it.
+/// A frame, as `src/fuzzing/record/frame.rs` describes it.
 fn frame(head: &[u8], body: &[u8]) -> Vec<u8> {
     let checksum = Sha256::new().chain_update(head).chain_update(body).finalize();
     let lengths = [head.len() as u32, body.len() as u32].map(u32::to_le_bytes).concat();

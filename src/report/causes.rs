@@ -1,10 +1,10 @@
 //! The defects of all runs of a study, each cause once.
 
 use super::study::{Distinct, Run, Study};
-use crate::defects::{OfRun, Signature, across_runs};
-use crate::record::format::DefectState;
-use crate::smtlib::parser::{ParseOptions, parse};
-use crate::triage::cause::CauseReport;
+use crate::defects::store::{OfRun, Signature, across_runs};
+use crate::defects::triage::cause::CauseReport;
+use crate::fuzzing::record::format::DefectState;
+use crate::smt::smtlib::parser::{ParseOptions, parse};
 
 /// A defect of one run.
 #[derive(Clone, Debug)]

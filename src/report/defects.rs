@@ -2,8 +2,8 @@
 
 use super::figure::Data;
 use super::study::{Run, Study};
-use crate::record::format::{DefectState, EvaluationRow};
-use crate::record::{DefectRun, RecordedDefect};
+use crate::fuzzing::record::format::{DefectState, EvaluationRow};
+use crate::fuzzing::record::{DefectRun, RecordedDefect};
 
 /// A suspicion that was not refuted.
 #[derive(Clone, Debug)]

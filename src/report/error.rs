@@ -3,9 +3,9 @@
 use std::path::PathBuf;
 
 use super::figure::png::PngError;
-use crate::config::ConfigError;
-use crate::experiment::ExperimentError;
-use crate::record::RecordError;
+use crate::experiments::ExperimentError;
+use crate::fuzzing::config::ConfigError;
+use crate::support::storage::RecordError;
 
 /// A report that cannot be made.
 #[derive(Debug, thiserror::Error)]

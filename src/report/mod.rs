@@ -17,9 +17,9 @@ use rayon::prelude::*;
 
 pub use error::ReportError;
 
-use crate::explain::Growth;
-use crate::matrix::Matrix;
-use crate::record::{RecordError, write_atomically};
+use crate::defects::explain::Growth;
+use crate::defects::matrix::Matrix;
+use crate::support::storage::{RecordError, write_atomically};
 use figure::Figure;
 use figure::png;
 use figure::svg::{self, Styles};

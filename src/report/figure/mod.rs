@@ -54,6 +54,6 @@ impl Data {
         for row in &self.rows {
             drop(writer.write_record(row));
         }
-        crate::spreadsheet::without_formulas(&writer.into_inner().unwrap_or_default())
+        crate::support::spreadsheet::without_formulas(&writer.into_inner().unwrap_or_default())
     }
 }

@@ -3,8 +3,8 @@
 use std::fmt::Write;
 
 use super::table::{Cell, table};
-use crate::experiment::ExperimentError;
-use crate::experiment::tables::{Table, Tables};
+use crate::experiments::ExperimentError;
+use crate::experiments::tables::{Table, Tables};
 use crate::report::error::ReportError;
 use crate::report::escape::escape;
 use crate::report::study::Study;

@@ -4,15 +4,15 @@ use std::fmt::Write;
 
 use super::smt;
 use super::table::{Cell, table};
-use crate::oracle::model_search;
-use crate::record::format::{EvaluationRow, SolverRecord};
-use crate::record::names;
+use crate::defects::oracle::model_search;
+use crate::fuzzing::record::format::{EvaluationRow, SolverRecord};
 use crate::report::defects::{Suspicion, Timing, of_runs};
 use crate::report::escape::escape;
 use crate::report::figure::scale::{grouped, short};
 use crate::report::plots::count;
 use crate::report::study::{Arm, Run, Study};
-use crate::shell::quote;
+use crate::support::shell::quote;
+use crate::support::storage::names;
 
 /// Candidates that a page shows of a single arm, and of each of several: the whole list is in the table beside it.
 const SHOWN: (usize, usize) = (60, 15);

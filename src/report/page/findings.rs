@@ -15,7 +15,7 @@ const SHOWN: usize = 100;
 const HEADINGS: [&str; 7] = ["kind", "run", "like", "solver at fault", "why", "times", "size [B]"];
 
 /// The wrong answers, wrong models and crashes, each once: several runs may have reduced one to the same script.
-pub(super) fn distinct_wrong(study: &Study) -> Vec<&crate::hunt::outcome::Defect> {
+pub(super) fn distinct_wrong(study: &Study) -> Vec<&crate::defects::hunt::outcome::Defect> {
     let findings = study.runs().flat_map(|run| run.findings.iter().flatten()).map(|finding| &finding.defect);
     let wrong = findings.filter(|it| it.like.is_none() && it.kind.is_wrong());
     // Format 1 has no shapes.

@@ -1,7 +1,7 @@
 //! Scripts for readers: laid out in lines that fit, with colours.
 
 use crate::report::escape::escape;
-use crate::smtlib::lexer::{Lexer, TokenKind};
+use crate::smt::smtlib::lexer::{Lexer, TokenKind};
 
 /// Letters that fit into a line.
 const WIDTH: usize = 96;

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use super::table::{Cell, table};
-use crate::experiment::statistics::median;
+use crate::experiments::statistics::median;
 use crate::report::causes;
 use crate::report::defects::of_runs;
 use crate::report::escape::escape;
 use crate::report::figure::scale::{grouped, short};
 use crate::report::study::{Arm, Run, Study};
-use crate::solver::answer::Answer;
+use crate::solvers::solver::answer::Answer;
 
 /// More invalid evaluations than this share are worth a warning.
 const MANY_INVALID: f64 = 0.1;
@@ -292,7 +292,7 @@ fn arm_cells(label: &str, arm: &Arm, counts_lines: bool) -> Vec<Cell> {
         let range = if low < high { format!("{}\u{2013}{}", number(*low), number(*high)) } else { String::new() };
         Cell::noted(&number(median), &range, median)
     };
-    let mean = |run: &Run, of: &dyn Fn(&crate::record::format::EvaluationRow) -> Option<f64>| {
+    let mean = |run: &Run, of: &dyn Fn(&crate::fuzzing::record::format::EvaluationRow) -> Option<f64>| {
         let values: Vec<f64> = run.members.iter().filter_map(|id| of(run.evaluation(*id)?)).collect();
         (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
     };

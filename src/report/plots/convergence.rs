@@ -1,8 +1,8 @@
 //! The search's progress (the paper's Fig. 4, and the same against what it cost).
 
 use super::{HALF, WIDE, arm_stroke, line_entry, pooled};
-use crate::experiment::Discovery;
-use crate::record::format::GenerationRow;
+use crate::experiments::Discovery;
+use crate::fuzzing::record::format::GenerationRow;
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry};
 use crate::report::figure::palette::Ink;

@@ -1,6 +1,6 @@
 //! Growth of one defect: time against size, target and reference, one panel for each dimension.
 
-use crate::explain::growth::{Along, Growth, Measured, Point};
+use crate::defects::explain::growth::{Along, Growth, Measured, Point};
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
 use crate::report::figure::chart::{Axis, Chart, Entry, LETTER, Swatch};
 use crate::report::figure::palette::{Ink, Shape, Stroke, dash};
@@ -123,7 +123,7 @@ fn data(growth: &Growth) -> Data {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::explain::{Dimension, Law};
+    use crate::defects::explain::{Dimension, Law};
     use crate::report::figure::svg::{Styles, write};
 
     #[test]

@@ -1,6 +1,6 @@
 //! Instances against solvers, as a heat map.
 
-use crate::matrix::{Matrix, Verdict};
+use crate::defects::matrix::{Matrix, Verdict};
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
 use crate::report::figure::chart::LETTER;
 use crate::report::figure::letters::text_width;

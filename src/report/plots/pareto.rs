@@ -1,6 +1,7 @@
 //! The Pareto front (the paper's Fig. 5): in three dimensions, and its three projections.
 
 use super::{THIRD, WIDE, marker_entry, pooled};
+use crate::fuzzing::search::dominates;
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Shape};
@@ -8,7 +9,6 @@ use crate::report::figure::scale::{Scale, short};
 use crate::report::figure::space::{self, SpacePoint};
 use crate::report::figure::{Data, Figure};
 use crate::report::study::{Run, Study};
-use crate::search::dominates;
 
 /// A member of a front, or of a population.
 struct Point {

@@ -2,8 +2,8 @@
 //! differ in their population.
 
 use super::{HALF, pooled};
-use crate::experiment::Runs;
-use crate::experiment::statistics::{convergence, mean, median};
+use crate::experiments::Runs;
+use crate::experiments::statistics::{convergence, mean, median};
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart};
 use crate::report::figure::palette::{Ink, Shape, Stroke};

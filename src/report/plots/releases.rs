@@ -1,7 +1,7 @@
 //! How many of the defects each release has, and how many have shown themselves up to it (TypeFuzz's Fig. 6).
 
-use crate::matrix::releases::Release;
-use crate::matrix::{Matrix, Measure, Verdict, family};
+use crate::defects::matrix::releases::Release;
+use crate::defects::matrix::{Matrix, Measure, Verdict, family};
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
 use crate::report::figure::chart::{Entry, LETTER, Swatch, draw_legend};
 use crate::report::figure::letters::text_width;

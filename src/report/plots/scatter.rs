@@ -1,7 +1,6 @@
 //! Target against reference: every evaluation, the result sets, and answers that contradict each other.
 
 use super::{LEAST, marker_entry, pooled, seconds_list};
-use crate::evaluate::individual::SKIPPED;
 use crate::report::figure::canvas::{Align, Drawing};
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Shape, Stroke};
@@ -9,6 +8,7 @@ use crate::report::figure::scale::{Scale, grouped, short};
 use crate::report::figure::{Data, Figure};
 use crate::report::series::{Thinned, thin};
 use crate::report::study::{Run, Study, disagree};
+use crate::solvers::evaluate::individual::SKIPPED;
 
 /// Light points that a plot holds.
 const MOST_POINTS: usize = 4000;

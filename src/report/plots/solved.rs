@@ -1,7 +1,6 @@
 //! How long the solvers take on the result sets: the distribution of times (the paper's Fig. 3) and the cactus plot.
 
 use super::{LEAST, WIDE, arm_stroke, count, line_entry, pooled, seconds_list};
-use crate::evaluate::individual::SKIPPED;
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Stroke, dash};
@@ -9,6 +8,7 @@ use crate::report::figure::scale::{Layout, Scale, short};
 use crate::report::figure::{Data, Figure};
 use crate::report::series::{cactus, cdf};
 use crate::report::study::{Arm, Member, Run, Study};
+use crate::solvers::evaluate::individual::SKIPPED;
 
 /// The result sets of an arm's runs, pooled, and the longest limit at which they were measured.
 struct Pool {

@@ -1,6 +1,6 @@
 //! Growth curves of several runs: step functions, resampled on one grid, and what is in the middle of them.
 
-use crate::experiment::statistics::quantile;
+use crate::experiments::statistics::quantile;
 
 /// One run's curve: (place, value), places ascending. It has each value from its place on, up to the last place; before
 /// the first and after the last it has none.

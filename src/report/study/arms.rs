@@ -3,10 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use super::run::Run;
-use crate::experiment::{ExperimentFolder, Runs, names as layout};
-use crate::record::{RunDirectory, names, version};
+use crate::experiments::{ExperimentFolder, Runs, names as layout};
 use crate::report::error::ReportError;
 use crate::report::figure::letters::can_draw;
+use crate::support::storage::{RunDirectory, names, version};
 
 /// The most characters of a label that leave room for the plot beside it.
 const LONGEST_LABEL: usize = 40;

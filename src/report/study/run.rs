@@ -6,19 +6,21 @@ use std::path::{Path, PathBuf};
 use super::evaluations::{Evaluations, Sums, is_sampled};
 use super::instance_in;
 use super::triaged::Triaged;
-use crate::config::{Config, Screening, Settings};
-use crate::defects::views::{CLUSTERS, causes_in};
-use crate::evaluate::runtime::{is_solved_as_recorded, ran_out_as_recorded};
-use crate::experiment::Discovery;
-use crate::hunt::outcome::{Defect, Outcome, names as hunt_names};
-use crate::record::format::{DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary};
-use crate::record::{
-    RecordedDefect, names, read_defects, read_environment, read_json, read_members, read_rows, read_screening,
-    read_summary, version,
+use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
+use crate::defects::store::views::{CLUSTERS, causes_in};
+use crate::defects::triage::cause::CauseReport;
+use crate::experiments::Discovery;
+use crate::fuzzing::config::{Config, Screening, Settings};
+use crate::fuzzing::record::format::{
+    DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary,
+};
+use crate::fuzzing::record::{
+    RecordedDefect, read_defects, read_environment, read_members, read_screening, read_summary,
 };
 use crate::report::error::ReportError;
-use crate::solver::answer::Answer;
-use crate::triage::cause::CauseReport;
+use crate::solvers::evaluate::runtime::{is_solved_as_recorded, ran_out_as_recorded};
+use crate::solvers::solver::answer::Answer;
+use crate::support::storage::{names, read_json, read_rows, version};
 
 /// A run as it is recorded so far.
 #[derive(Clone, Debug)]
@@ -96,7 +98,7 @@ impl Run {
 
     /// Whether a folder is a run directory in which something was evaluated.
     pub fn is_at(root: &Path) -> bool {
-        crate::record::RunDirectory::has_run(root)
+        crate::support::storage::RunDirectory::has_run(root)
     }
 
     /// Reads a run directory. Another process may still work in it.
@@ -290,6 +292,6 @@ fn work_in(root: &Path, is_wanted: impl Fn(u32) -> bool) -> Result<BTreeMap<u32,
         counters: f64,
     }
     let table = root.join(names::EVALUATIONS);
-    let rows = crate::record::each_row::<Row>(&table)?.flatten().filter(|row| is_wanted(row.id));
+    let rows = crate::support::storage::each_row::<Row>(&table)?.flatten().filter(|row| is_wanted(row.id));
     Ok(rows.filter_map(|row| Some((row.id, [row.work_ratio?, row.counters]))).collect())
 }

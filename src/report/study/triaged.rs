@@ -5,8 +5,8 @@ use std::path::Path;
 use super::instance_in;
 use serde::Deserialize;
 
-use crate::record::{RecordError, read_json};
 use crate::report::error::ReportError;
+use crate::support::storage::{RecordError, read_json};
 
 /// The triage of a run: its list, `triage/triage.json`.
 #[derive(Clone, PartialEq, Debug, Default, Deserialize)]

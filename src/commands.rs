@@ -1,0 +1,8 @@
+//! What users call: the command line and the builders at the library's root. A module uses only those above it.
+
+pub(crate) mod console; // progress on a terminal
+pub(crate) mod exit; // exit codes
+pub mod job; // the work of each subcommand
+pub mod cmd; // the subcommands: each reads its arguments, calls one job, and prints
+pub mod args; // the command line
+pub(crate) mod api; // the builders at the root

@@ -1,0 +1,37 @@
+//! A confirmed defect, as programs get it.
+
+use std::path::{Path, PathBuf};
+
+use crate::defects::store::Store;
+use crate::defects::store::views::REPORT;
+use crate::smt::smtlib::script::Script;
+
+/// One confirmed cause of slowness.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Defect {
+    /// Its number in the run or triage.
+    pub number: u32,
+    /// The operators that it needs, or the rewrite that the target lacks, as Markdown.
+    pub cause: String,
+    /// The reduced script.
+    pub script: Script,
+    /// Its report, in Markdown. The text of an issue and the other scripts of the cause lie beside it.
+    pub report: PathBuf,
+}
+
+/// The defects of the run or triage in `root`, by number. Their folders are in `root/folder`.
+pub(super) fn defects_in(root: &Path, folder: &str) -> anyhow::Result<Vec<Defect>> {
+    let Some(store) = Store::read(root)? else { return Ok(Vec::new()) };
+    let numbered = store.defects().filter_map(|cause| Some((cause.number?, cause)));
+    let mut defects: Vec<Defect> = numbered
+        .map(|(number, cause)| Defect {
+            number,
+            cause: cause.key.as_ref().map(ToString::to_string).unwrap_or_default(),
+            script: store.entries()[cause.best].reported().clone(),
+            report: root.join(folder).join(format!("{number:03}")).join(REPORT),
+        })
+        .collect();
+    defects.sort_by_key(|defect| defect.number);
+    Ok(defects)
+}

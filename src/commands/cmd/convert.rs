@@ -1,0 +1,69 @@
+//! `convert --dialect D FILE`: prints a script in another dialect.
+
+use std::io::Write;
+use std::path::{Path, PathBuf};
+
+use anyhow::Context as _;
+
+use super::closing::close_scripts;
+use crate::commands::job::destination::{for_each_script, write_one};
+use crate::commands::job::input::{dialect_in_run, load_theories, read, warn_of_escapes};
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::parser::{ParseOptions, parse_lenient};
+use crate::smt::smtlib::printer::{PrintOptions, print};
+use crate::solvers::evaluate::written::with_old_regexes;
+
+/// What `--help` prints below the options.
+const EXAMPLES: &str = "\
+Examples:
+  mulstringfuzz convert --dialect smtlib-2.5 a.smt2 --out old.smt2
+  mulstringfuzz convert --dialect smtlib-2.6 --from smtlib-2.5 - < old.smt2";
+
+/// Print a script in another dialect: operators, regular-expression loops and string escapes are translated; unknown
+/// constructs are copied unchanged.
+#[derive(Debug, clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Args {
+    /// A script, or a folder of scripts; - is standard input
+    #[arg(value_name = "FILE")]
+    file: PathBuf,
+    /// The dialect to print: smtlib-2.0, smtlib-2.5 or smtlib-2.6
+    #[arg(long)]
+    dialect: Dialect,
+    /// How the script's string literals are read [default: detected from the script]
+    #[arg(long, value_name = "DIALECT")]
+    from: Option<Dialect>,
+    /// A file with more operators, in the syntax of the built-in theory files
+    #[arg(long, value_name = "FILE")]
+    theory: Vec<PathBuf>,
+    /// Write to this file instead of standard output; for a folder of scripts, to this new folder
+    #[arg(long, short, value_name = "FILE")]
+    out: Option<PathBuf>,
+}
+
+/// Converts the file.
+///
+/// # Errors
+/// A file that cannot be read or written, text that is no SMT-LIB, or what the dialect cannot spell.
+pub fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
+    load_theories(&args.theory)?;
+    for_each_script(&args.file, args.out.as_deref(), |file, out| convert(args, file, out, output))?;
+    close_scripts(args.out.as_deref());
+    Ok(())
+}
+
+fn convert(args: &Args, file: &Path, out: Option<&Path>, output: &mut dyn Write) -> anyhow::Result<()> {
+    let name = file.display().to_string();
+    let text = read(file)?;
+    let script =
+        parse_lenient(&text, &name, &ParseOptions { dialect: args.from.or_else(|| dialect_in_run(file, &text)) })?;
+    if args.from.is_none() {
+        warn_of_escapes(file, &text, "--from");
+    }
+    let script = with_old_regexes(&script, false).filter(|_| args.dialect != Dialect::SmtLib26).unwrap_or(script);
+    let printed = print(&script, args.dialect, &PrintOptions::default()).with_context(|| name)?;
+    match out {
+        Some(out) => Ok(write_one(out, &printed)?),
+        None => output.write_all(printed.as_bytes()).context("cannot write the script"),
+    }
+}

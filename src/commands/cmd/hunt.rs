@@ -1,0 +1,267 @@
+//! `hunt`: campaigns against wrong answers, models that do not hold, and crashes.
+
+use std::io::Write;
+use std::num::NonZeroUsize;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use anyhow::Context;
+
+use super::closing::{Next, see};
+use crate::commands::exit::Status;
+use crate::commands::job::hunt::{self as job, HuntRequest};
+use crate::defects::hunt::choices::{Minimise, StrategyName};
+pub use crate::defects::hunt::parameters::StormParameters as StormArgs;
+use crate::defects::hunt::parameters::{FormulaParameters, MutantParameters, StormParameters};
+use crate::defects::oracle::correctness::Kind;
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::SolverSpec;
+use crate::support::duration::parse_duration;
+use crate::support::failure::SolverUnusable;
+use crate::support::number::positive;
+use crate::support::stderr::say;
+
+/// What `--help` prints below the options.
+const EXAMPLES: &str = "\
+Examples:
+  # recombined subformulas of the seeds, satisfiable by construction (STORM)
+  mulstringfuzz hunt --seeds benchmarks --solver z3@5.4.1 --solver cvc5@1.4.2 --out hunts/storm
+  # type-aware mutants (TypeFuzz), until 10 minutes of CPU are used
+  mulstringfuzz hunt --strategy typefuzz --seeds benchmarks --solver z3 --solver cvc5 --budget 10m --out hunts/mutants
+  # fresh bit-vector formulas, without seeds (FuzzSMT)
+  mulstringfuzz hunt --strategy fuzzsmt --generator qf-bv --solver z3 --solver bitwuzla --out hunts/bits";
+
+/// The headings of the options.
+const SOLVERS: &str = "Solvers";
+const QUESTIONS: &str = "Instances";
+const STOP: &str = "When to stop";
+const OUTPUT: &str = "Output";
+
+/// Generate instances from seed scripts, run solvers on them, and report wrong answers, invalid models and crashes.
+/// DIR/findings/NNN holds each defect with its reduced script, the evidence and the commands.
+#[derive(Clone, Debug, clap::Args)]
+#[command(after_help = EXAMPLES)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
+pub struct HuntArgs {
+    /// A solver: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME"; may be repeated
+    #[arg(long = "solver", value_name = "SOLVER", required_unless_present_any = ["resume", "print_lists"], help_heading = SOLVERS)]
+    pub solvers: Vec<SolverSpec>,
+    /// A file with option sets for each solver, by name. One set is drawn for each instance
+    #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
+    pub options: Option<PathBuf>,
+    /// The share of instances that use (check-sat-using TACTIC), for solvers whose profile lists tactics (Z3). STORM's
+    /// published tool uses 0.5
+    #[arg(long, value_name = "SHARE", default_value_t = 0.0, value_parser = crate::smt::generator::parameters::probability, help_heading = SOLVERS)]
+    pub check_sat_using: f64,
+    /// A file with more solver profiles
+    #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
+    pub profiles: Option<PathBuf>,
+    /// Scripts and folders of scripts, searched recursively
+    #[arg(long, short = 'i', value_name = "PATH", num_args = 1.., help_heading = QUESTIONS)]
+    pub seeds: Vec<PathBuf>,
+    /// How instances are generated from the seeds
+    #[arg(long, value_enum, default_value_t = StrategyName::Storm, help_heading = QUESTIONS)]
+    pub strategy: StrategyName,
+    /// Use the seeds in a random order determined by --seed, instead of by name
+    #[arg(long, help_heading = QUESTIONS)]
+    pub shuffle: bool,
+    /// Take this solver's model of each seed, or of its negation, as the first assignment (STORM); truth values are
+    /// still computed by the built-in evaluator
+    #[arg(long, value_name = "SOLVER", help_heading = QUESTIONS)]
+    pub models_from: Option<SolverSpec>,
+    /// CPU time of each run. Without it, STORM stops slow instances early [default: up to 2s for STORM, 8s for mutants,
+    /// else 2s]
+    #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = QUESTIONS)]
+    pub limit: Option<Duration>,
+    /// The random seed. The same seed gives the same instances, whatever --jobs is
+    #[arg(long, value_name = "SEED", default_value_t = 0, help_heading = QUESTIONS)]
+    pub seed: u64,
+    /// Instances to run at once
+    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = QUESTIONS)]
+    pub jobs: NonZeroUsize,
+    /// Stop after N instances; on --resume, earlier instances count too [default: 1000]
+    #[arg(short = 'n', long, value_name = "N", help_heading = STOP)]
+    pub instances: Option<u64>,
+    /// Stop generating instances after this much solver CPU time, including reduction; on --resume, earlier time counts
+    /// too
+    #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
+    pub budget: Option<Duration>,
+    /// Stop after this wall time, such as 10m or 24h, even during a reduction; on --resume, earlier time counts too
+    #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
+    pub time: Option<Duration>,
+    /// Stop at the first defect of this kind
+    #[arg(long, value_name = "KIND", value_enum, help_heading = STOP)]
+    pub until: Option<Kind>,
+    /// A folder for the findings; must not exist
+    #[arg(long, short, value_name = "DIR", required_unless_present_any = ["resume", "print_lists"], help_heading = OUTPUT)]
+    pub out: Option<PathBuf>,
+    /// Continue the hunt in DIR; only the stop conditions, --jobs, --profiles and --lists may change
+    #[arg(long, value_name = "DIR", conflicts_with_all = FIXED_ON_RESUME, help_heading = OUTPUT)]
+    pub resume: Option<PathBuf>,
+    /// How to reduce findings
+    #[arg(long, value_enum, default_value_t = Minimise::Both, help_heading = OUTPUT)]
+    pub minimise: Minimise,
+    /// A file that lists crash messages, outputs to ignore and known findings; see --print-lists
+    #[arg(long, value_name = "FILE", help_heading = OUTPUT)]
+    pub lists: Option<PathBuf>,
+    /// Print the messages that count as a crash, in general and per solver, in the format of --lists
+    #[arg(long, help_heading = OUTPUT)]
+    pub print_lists: bool,
+    /// Exit with code 1 if a defect is found
+    #[arg(long, help_heading = OUTPUT)]
+    pub fail_on_defect: bool,
+    /// Print the result as JSON
+    #[arg(long, help_heading = OUTPUT)]
+    pub json: bool,
+    /// STORM's parameters.
+    #[command(flatten)]
+    pub storm: StormParameters,
+    /// How seeds are mutated.
+    #[command(flatten)]
+    pub mutants: MutantParameters,
+    /// How fresh formulas are made.
+    #[command(flatten)]
+    pub fuzzsmt: FormulaParameters,
+}
+
+/// What decides the course of a hunt, and cannot change when it goes on.
+const FIXED_ON_RESUME: [&str; 52] = [
+    "seeds",
+    "strategy",
+    "solvers",
+    "options",
+    "check_sat_using",
+    "out",
+    "until",
+    "limit",
+    "shuffle",
+    "models_from",
+    "depth",
+    "assertions",
+    "incremental",
+    "chain",
+    "exhaustive",
+    "operators",
+    "more_arguments",
+    "neighbours",
+    "new_assertions",
+    "exchange",
+    "generator",
+    "together",
+    "min_variables",
+    "max_variables",
+    "min_constants",
+    "max_constants",
+    "min_width",
+    "max_width",
+    "references",
+    "min_arrays",
+    "max_arrays",
+    "min_reads",
+    "max_reads",
+    "min_writes",
+    "max_writes",
+    "min_array_equalities",
+    "max_array_equalities",
+    "min_functions",
+    "max_functions",
+    "min_predicates",
+    "max_predicates",
+    "min_arguments",
+    "max_arguments",
+    "division",
+    "overflows",
+    "compact",
+    "structure",
+    "clauses",
+    "max_assertions",
+    "written_out",
+    "minimise",
+    "seed",
+];
+
+impl HuntArgs {
+    /// What is asked for.
+    fn request(&self) -> HuntRequest {
+        HuntRequest {
+            seeds: self.seeds.clone(),
+            strategy: self.strategy,
+            solvers: self.solvers.clone(),
+            options: self.options.clone(),
+            check_sat_using: self.check_sat_using,
+            out: self.out.clone(),
+            resume: self.resume.clone(),
+            instances: self.instances,
+            budget: self.budget,
+            time: self.time,
+            until: self.until,
+            limit: self.limit,
+            shuffle: self.shuffle,
+            models_from: self.models_from.clone(),
+            storm: self.storm,
+            mutants: self.mutants.clone(),
+            fuzzsmt: self.fuzzsmt.clone(),
+            minimise: self.minimise,
+            seed: self.seed,
+            jobs: self.jobs,
+            profiles: self.profiles.clone(),
+            lists: self.lists.clone(),
+        }
+    }
+}
+
+/// Hunts, and prints what was found.
+///
+/// # Errors
+/// No seeds, a solver that cannot be got, solvers that refuse all scripts, or a result that cannot be written. An interrupt is none: what was found stands.
+pub fn run(args: &HuntArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+    if args.print_lists {
+        let text = job::lists_in_force(args.lists.as_deref(), args.profiles.as_deref())?;
+        output.write_all(text.as_bytes()).context("cannot write the result")?;
+        return Ok(Status::Done);
+    }
+    let hunted = job::run(&args.request(), interrupt)?;
+    let (outcome, is_interrupted) = (&hunted.outcome, hunted.is_interrupted());
+    let text = if args.json { serde_json::to_string_pretty(outcome)? + "\n" } else { outcome.text() };
+    output.write_all(text.as_bytes()).context("cannot write the result")?;
+    if is_interrupted {
+        say!("interrupted; resume with: mulstringfuzz hunt --resume {}", hunted.out.display());
+    }
+    if let Some(why) = outcome.tally.nothing_compared().filter(|_| !is_interrupted) {
+        return Err(SolverUnusable(why).into());
+    }
+    if !is_interrupted {
+        see(outcome.pages(&hunted.out));
+        if outcome.defects.is_empty() {
+            Next::on("status", &hunted.out).tell(None);
+        } else {
+            Next::on("matrix --answers", &hunted.out)
+                .with("--solver", outcome.solvers_to_compare())
+                .tell(args.profiles.as_deref());
+        }
+    }
+    Ok(match outcome.defects.is_empty() {
+        _ if is_interrupted => Status::Interrupted,
+        false if args.fail_on_defect => Status::DefectsFound,
+        _ => Status::Done,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use clap::{Args, Command};
+
+    use super::*;
+
+    #[test]
+    fn a_resumed_hunt_takes_only_what_may_change() {
+        let changeable = ["resume", "instances", "budget", "time", "jobs", "profiles", "lists", "print_lists"];
+        let printing = ["fail_on_defect", "json"];
+        let command = HuntArgs::augment_args(Command::new("hunt"));
+        let all = command.get_arguments().map(|argument| argument.get_id().as_str());
+        let fixed: BTreeSet<&str> = all.filter(|name| !changeable.contains(name) && !printing.contains(name)).collect();
+        assert_eq!(fixed, BTreeSet::from(FIXED_ON_RESUME));
+    }
+}

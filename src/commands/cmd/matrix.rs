@@ -1,0 +1,93 @@
+//! `matrix`: the same instances on many solvers, mostly versions of one.
+
+use std::io::Write;
+use std::num::NonZeroUsize;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use anyhow::Context;
+
+use super::closing::{Next, see};
+use crate::commands::exit::Status;
+use crate::commands::job::matrix::{self as job, MatrixRequest};
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::SolverSpec;
+use crate::support::duration::parse_duration;
+use crate::support::number::positive;
+
+/// What `--help` prints below the options.
+const EXAMPLES: &str = "\
+Examples:
+  # since which version is it slow?
+  mulstringfuzz matrix slow.smt2 --solver z3@4.8.10 --solver z3@4.13.4 --solver z3@5.4.1 --limit 20s
+  # all findings of a hunt: wrong answers and models
+  mulstringfuzz matrix hunts/storm --answers --solver cvc5@1.0.3 --solver cvc5@1.4.2 --out versions";
+
+/// Run the same scripts on many solvers, usually versions of one, to see which are slow or wrong. Missing solvers are
+/// installed first.
+#[derive(Clone, Debug, clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct MatrixArgs {
+    /// Scripts, folders of scripts, run directories or hunts (their defects, reduced if possible)
+    #[arg(value_name = "DEFECT", required = true)]
+    pub defects: Vec<PathBuf>,
+    /// A solver: "NAME OPTION…", "NAME@VERSION OPTION…", or the path of an executable; repeat it, from old to new
+    #[arg(long = "solver", value_name = "SOLVER", required = true, help_heading = "Solvers")]
+    pub solvers: Vec<SolverSpec>,
+    /// Check answers and models, as `hunt` does, instead of times. A solver fails if it is wrong or crashes. A
+    /// finding's assignment.smt2 shows that its script is satisfiable
+    #[arg(long)]
+    pub answers: bool,
+    /// CPU time of each run
+    #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration, help_heading = "Limits")]
+    pub limit: Duration,
+    /// Runs at once
+    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = "Limits")]
+    pub jobs: NonZeroUsize,
+    /// Write the table to this new folder, with its heat map (matrix.md, .json, .csv, .svg, .png), the number of
+    /// defects of each solver (releases.csv, .svg, .png), and each run as it ends (runs.csv; with --answers, instance
+    /// by instance)
+    #[arg(long, short, value_name = "DIR", help_heading = "Output")]
+    pub out: Option<PathBuf>,
+    /// The random seed of each solver [default: its own]
+    #[arg(long, value_name = "N", help_heading = "Solvers")]
+    pub seed: Option<u32>,
+    /// A file with more solver profiles
+    #[arg(long, value_name = "FILE", help_heading = "Solvers")]
+    pub profiles: Option<PathBuf>,
+    /// Print the result as JSON
+    #[arg(long, help_heading = "Output")]
+    pub json: bool,
+}
+
+impl MatrixArgs {
+    fn request(&self) -> MatrixRequest {
+        MatrixRequest {
+            defects: self.defects.clone(),
+            solvers: self.solvers.iter().map(|solver| solver.seeded(self.seed)).collect(),
+            answers: self.answers,
+            limit: self.limit,
+            jobs: self.jobs,
+            out: self.out.clone(),
+            profiles: self.profiles.clone(),
+        }
+    }
+}
+
+/// Runs all on all, and prints the table to `output`: after an interrupt that of what is finished.
+///
+/// # Errors
+/// No script that can be read, a solver that is named twice or cannot be got, or a result that cannot be written.
+pub fn run(args: &MatrixArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+    let matrix = job::run(&args.request(), interrupt)?;
+    let text = if args.json { serde_json::to_string_pretty(&matrix)? + "\n" } else { matrix.markdown() };
+    output.write_all(text.as_bytes()).context("cannot write the table")?;
+    if let Some(out) = &args.out {
+        see(["matrix.md", "matrix.png", "releases.png"].map(|name| out.join(name)));
+        if let Some((slow, quick)) = matrix.slow_and_quick() {
+            let next = Next::on("triage --out triaged", &args.defects[0]);
+            next.with("--target", [slow]).with("--reference", [quick]).tell(args.profiles.as_deref());
+        }
+    }
+    Ok(if interrupt.is_set() { Status::Interrupted } else { Status::Done })
+}

@@ -1,0 +1,128 @@
+//! `triage`: from the raw findings of runs to few, distinct, confirmed, small defects with a report each.
+
+use std::io::Write;
+use std::num::NonZeroUsize;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use anyhow::Context;
+
+use super::closing::{Next, see};
+use crate::commands::exit::Status;
+use crate::commands::job::triage::{self as job, Extent, TriageRequest};
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::SolverSpec;
+use crate::support::duration::parse_duration;
+use crate::support::number::positive;
+
+/// What `--help` prints below the options.
+const EXAMPLES: &str = "\
+Examples:
+  mulstringfuzz triage runs/z3 --out triaged
+  # scripts of others, and whether an older version is slow as well
+  mulstringfuzz triage benchmarks --also z3@4.13.4 --target z3@5.4.1 --reference cvc5@1.4.2 --limit 2s --out triaged";
+
+/// The headings of the options.
+const SOLVERS: &str = "Solvers";
+const LIMITS: &str = "Limits";
+const LEFT_OUT: &str = "What to leave out";
+const OUTPUT: &str = "Output";
+
+/// Deduplicate slow scripts by cause. DIR/triage.md lists one defect per cause, the most severe first, with the
+/// function in which the solver is stuck and a report to paste into an issue.
+#[derive(Clone, Debug, clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct TriageArgs {
+    /// Run directories (their candidates and defects), folders of scripts, or scripts
+    #[arg(value_name = "DIR", required = true)]
+    pub inputs: Vec<PathBuf>,
+    /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME" [default: that
+    /// of the first run among the inputs, else z3str3]
+    #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
+    pub target: Option<SolverSpec>,
+    /// The solver that answers quickly [default: the run's, else cvc4]
+    #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
+    pub reference: Option<SolverSpec>,
+    /// Another version of the target to try each defect on; may be repeated
+    #[arg(long = "also", value_name = "SOLVER", help_heading = SOLVERS)]
+    pub also: Vec<SolverSpec>,
+    /// The random seed of the target and its other versions [default: their own]
+    #[arg(long, value_name = "N", help_heading = SOLVERS)]
+    pub seed: Option<u32>,
+    /// A file with more solver profiles
+    #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
+    pub profiles: Option<PathBuf>,
+    /// CPU time within which the target must not answer [default: the run's, else 5s]
+    #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
+    pub limit: Option<Duration>,
+    /// CPU time of the confirming runs, at least the limit [default: the run's, or four times --limit]
+    #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
+    pub confirm_limit: Option<Duration>,
+    /// Start no new work after this much solver CPU time; the list is still written
+    #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
+    pub budget: Option<Duration>,
+    /// Instances to reduce at once
+    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = LIMITS)]
+    pub jobs: NonZeroUsize,
+    /// Leave out the causes of an earlier run or triage, a known.jsonl, a file of patterns or a script; may be repeated
+    #[arg(long, value_name = "PATH", help_heading = LEFT_OUT)]
+    pub known: Vec<PathBuf>,
+    /// Do not count lines with an instrumented build, and do not measure how the time grows
+    #[arg(long, help_heading = LEFT_OUT)]
+    pub no_explain: bool,
+    /// The output folder: a new one, or that of an earlier triage to resume. RUN/triage also updates the run
+    #[arg(long, short, value_name = "DIR", help_heading = OUTPUT)]
+    pub out: PathBuf,
+    /// Exit with code 1 if a defect is confirmed, here or by the run that found it
+    #[arg(long, help_heading = OUTPUT)]
+    pub fail_on_defect: bool,
+    /// Print the result as JSON: the defects, and what was dropped and why
+    #[arg(long, help_heading = OUTPUT)]
+    pub json: bool,
+}
+
+impl TriageArgs {
+    fn request(&self) -> anyhow::Result<TriageRequest> {
+        let is_named = self.target.is_some() && self.reference.is_some() && self.limit.is_some();
+        let usual = job::usual_settings(if is_named { &[] } else { &self.inputs })?;
+        let or = |named: &Option<SolverSpec>, usual: &str| named.clone().map_or_else(|| SolverSpec::parse(usual), Ok);
+        Ok(TriageRequest {
+            inputs: self.inputs.clone(),
+            out: self.out.clone(),
+            target: or(&self.target, &usual.target)?.seeded(self.seed),
+            reference: or(&self.reference, &usual.reference)?,
+            also: self.also.iter().map(|solver| solver.seeded(self.seed)).collect(),
+            limit: self.limit.unwrap_or(usual.limit),
+            confirm_limit: self.confirm_limit.or(self.limit.is_none().then_some(usual.confirm.limit.max(usual.limit))),
+            budget: self.budget,
+            known: self.known.clone(),
+            no_explain: self.no_explain,
+            jobs: self.jobs,
+            profiles: self.profiles.clone(),
+            extent: Extent::Reports,
+        })
+    }
+}
+
+/// Triages the instances, and prints the list of defects to `output`.
+///
+/// # Errors
+/// An input that cannot be read, a solver that is missing, or a result that cannot be written.
+pub fn run(args: &TriageArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+    let request = args.request()?;
+    let list = job::listed(&request, interrupt)?;
+    let printed = if args.json { list.json() + "\n" } else { list.markdown() };
+    let triage = list.triage;
+    output.write_all(printed.as_bytes()).context("cannot print the list")?;
+    see(job::pages(&triage, &args.out));
+    if !triage.defects.is_empty() {
+        Next::on("matrix --limit 1m", &args.out)
+            .with_solvers(&request.target, &request.reference)
+            .tell(args.profiles.as_deref());
+    }
+    Ok(match () {
+        () if interrupt.is_set() => Status::Interrupted,
+        () if args.fail_on_defect && triage.confirmed() > 0 => Status::DefectsFound,
+        () => Status::Done,
+    })
+}

@@ -1,0 +1,376 @@
+//! What the status of a run says, in words: a panel of labelled rows for a terminal, one line for a file or a pipe.
+
+use std::time::Duration;
+
+use super::rows::{Row, per_minute, seconds};
+use crate::fuzzing::campaign::Progress;
+use crate::support::number::{self, counted, tallied};
+
+/// Rows of the panel.
+pub(super) const ROWS: usize = 9;
+
+/// What is shown.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Shown {
+    /// Which run it is; empty if nobody said.
+    pub(super) title: String,
+    /// Where the run stood when an evaluation or a generation ended last.
+    pub(super) progress: Progress,
+    /// How long ago that was.
+    pub(super) age: Duration,
+    /// The highest t-score of an evaluation so far, also of the dead.
+    pub(super) best_t_score: f64,
+    /// The last generation's mean t-score.
+    pub(super) mean_t_score: Option<f64>,
+    /// How many lines were new in how many of the last generations.
+    pub(super) growth: Option<(u64, usize)>,
+    /// How long ago the last new candidate was found.
+    pub(super) last_find: Option<Duration>,
+    /// How long ago the newest distinct defect was found, and its first assertion.
+    pub(super) newest: Option<(Duration, String)>,
+    /// What is done now.
+    pub(super) activity: Activity,
+}
+
+/// What a run does.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Activity {
+    /// For how long each job has evaluated its script; none of a job that waits. If no job evaluates, the run breeds or records.
+    Evaluating(Vec<Option<Duration>>),
+    /// It confirms a candidate, and so many of its runs have ended, of so many if that is known.
+    Confirming { candidate: u32, ended: u32, of: Option<u32> },
+    /// A candidate is reduced, and its pattern learned.
+    Learning {
+        /// Its number.
+        candidate: u32,
+    },
+}
+
+impl Default for Activity {
+    fn default() -> Self {
+        Activity::Evaluating(Vec::new())
+    }
+}
+
+/// The rows of the panel, each within `width` columns. What does not fit is left out, the least important first.
+pub(super) fn panel(shown: &Shown, width: usize) -> [String; ROWS] {
+    let progress = &shown.progress;
+    [
+        Row("run", vec![shown.title.clone()]),
+        Row("time", [time(progress, shown.age), share(progress)].concat()),
+        Row("evaluated", [evaluated(progress), troubles(progress)].concat()),
+        Row("defects", defects(progress)),
+        Row("newest", vec![newest(shown)]),
+        Row("candidates", candidates(progress, shown.last_find)),
+        Row("coverage", vec![coverage(progress, shown.growth)]),
+        Row("front", [front(progress), scores(shown)].concat()),
+        Row("now", activity(&shown.activity)),
+    ]
+    .map(|Row(label, parts)| Row(label, parts.into_iter().filter(|part| !part.is_empty()).collect()).within(width))
+}
+
+/// The same in one line, without what changes by itself.
+pub(super) fn plain_line(shown: &Shown) -> String {
+    let progress = &shown.progress;
+    let mut parts = vec![generation(progress)];
+    parts.push(
+        counted(progress.evaluations as usize, "evaluation") + &per_minute(progress.evaluations, progress.elapsed),
+    );
+    parts.push(found(progress));
+    parts.extend((progress.invalid > 0).then(|| format!("{} invalid", progress.invalid)));
+    parts.extend(progress.lines.filter(|lines| *lines > 0).map(|lines| counted(lines as usize, "line")));
+    parts.extend(scores(shown));
+    let left = left(progress, Duration::ZERO);
+    parts.push(if left.is_empty() { format!("{} so far", seconds(progress.elapsed)) } else { left });
+    parts.join(", ")
+}
+
+/// The time so far, and the time left.
+fn time(progress: &Progress, age: Duration) -> Vec<String> {
+    vec![format!("{} so far", seconds(progress.elapsed + age)), left(progress, age)]
+}
+
+/// The time left, `age` after `progress`; empty if there is no bound.
+fn left(progress: &Progress, age: Duration) -> String {
+    match (progress.left, progress.solver_left) {
+        (Some(left), _) => format!("{} left", seconds(left.saturating_sub(age))),
+        (None, Some(left)) => format!("{} of solver time left", seconds(left)),
+        (None, None) => String::new(),
+    }
+}
+
+fn generation(progress: &Progress) -> String {
+    match progress.generations {
+        Some(generations) => format!("generation {}/{generations}", progress.generation),
+        None => format!("generation {}", progress.generation),
+    }
+}
+
+fn evaluated(progress: &Progress) -> Vec<String> {
+    let scripts = tallied(progress.evaluations, "script");
+    vec![scripts + &per_minute(progress.evaluations, progress.elapsed), generation(progress)]
+}
+
+fn troubles(progress: &Progress) -> Vec<String> {
+    vec![tallied(progress.timeouts, "timeout"), format!("{} invalid", grouped(progress.invalid))]
+}
+
+fn defects(progress: &Progress) -> Vec<String> {
+    vec![tallied(progress.defects, "confirmed defect")]
+}
+
+fn grouped(count: u64) -> String {
+    number::grouped(&count.to_string(), ',')
+}
+
+/// The newest distinct defect.
+fn newest(shown: &Shown) -> String {
+    match &shown.newest {
+        Some((ago, assertion)) => format!("{} ago: {assertion}", seconds(*ago)),
+        None if shown.progress.defects + shown.progress.distinct.unwrap_or(0) > 0 => {
+            "before this run was resumed".to_owned()
+        }
+        None => "none yet".to_owned(),
+    }
+}
+
+fn candidates(progress: &Progress, last_find: Option<Duration>) -> Vec<String> {
+    let all = progress.defects + progress.candidates + progress.refuted;
+    let mut fates = vec![tallied(all, "candidate")];
+    if progress.distinct.is_some() {
+        fates.push(format!("{} known", grouped(progress.explained)));
+    }
+    fates.push(format!("{} refuted", grouped(progress.refuted)));
+    fates.extend(last_find.map(|ago| format!("the last {} ago", seconds(ago))));
+    fates
+}
+
+fn found(progress: &Progress) -> String {
+    let all = progress.defects + progress.candidates;
+    let candidates = counted(all as usize, "candidate");
+    format!("{} confirmed of {candidates}", counted(progress.defects as usize, "defect"))
+}
+
+fn coverage(progress: &Progress, growth: Option<(u64, usize)>) -> String {
+    let lines = match progress.lines {
+        None => return "not measured".to_owned(),
+        Some(0) => return "unknown until generation 0 ends".to_owned(),
+        Some(lines) => tallied(lines, "line"),
+    };
+    growth.map_or(lines.clone(), |(new, generations)| {
+        format!("{lines} ({} new in the last {})", grouped(new), counted(generations, "generation"))
+    })
+}
+
+fn front(progress: &Progress) -> Vec<String> {
+    vec![tallied(progress.front, "script")]
+}
+
+fn scores(shown: &Shown) -> Vec<String> {
+    let mut scores = vec![format!("best t-score {:.2}", shown.best_t_score)];
+    scores.extend(shown.mean_t_score.map(|mean| format!("mean {mean:.2}")));
+    scores
+}
+
+/// The solvers' share of the CPU time, theirs and ours.
+fn share(progress: &Progress) -> Vec<String> {
+    let share = progress.solver_share.map(|share| format!("solvers take {:.0} % of the CPU time", 100.0 * share));
+    share.into_iter().collect()
+}
+
+fn activity(activity: &Activity) -> Vec<String> {
+    match *activity {
+        Activity::Evaluating(ref jobs) if jobs.iter().all(Option::is_none) => vec!["between generations".to_owned()],
+        Activity::Evaluating(ref jobs) => {
+            let job = |(index, since): (usize, &Option<Duration>)| {
+                let doing =
+                    since.map_or_else(|| "waiting".to_owned(), |since| format!("evaluating for {}", seconds(since)));
+                format!("job {} {doing}", index + 1)
+            };
+            jobs.iter().enumerate().map(job).collect()
+        }
+        Activity::Learning { candidate } => vec![format!("learning the pattern of candidate {candidate:03}")],
+        Activity::Confirming { candidate, ended, of } => {
+            let run = ended + 1;
+            let of = of.filter(|of| run <= *of).map_or_else(String::new, |of| format!(" of {of}"));
+            vec![format!("confirming candidate {candidate:03}: run {run}{of}")]
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Columns of a usual terminal.
+    const NARROW: usize = 78;
+
+    fn shown() -> Shown {
+        let progress = Progress {
+            generation: 3,
+            evaluations: 120,
+            defects: 1,
+            candidates: 4,
+            refuted: 1,
+            timeouts: 17,
+            invalid: 1,
+            lines: Some(15_000),
+            front: 7,
+            elapsed: Duration::from_secs(120),
+            left: Some(Duration::from_millis(480_400)),
+            ..Progress::default()
+        };
+        Shown {
+            title: "z3 against cvc5".to_owned(),
+            progress,
+            best_t_score: 9.98,
+            mean_t_score: Some(4.5),
+            ..Shown::default()
+        }
+    }
+
+    /// A run that learns, and knows all that can be known.
+    fn learning() -> Shown {
+        let jobs = vec![Some(Duration::from_secs(4)), Some(Duration::ZERO), None];
+        let assertion = "(assert (= (str.substr a 0 b) (str.replace (str.++ a a) \"a\" (int.to.str (str.len a)))))";
+        Shown {
+            progress: Progress { distinct: Some(2), explained: 3, solver_share: Some(0.934), ..shown().progress },
+            age: Duration::from_secs(3),
+            growth: Some((12, 10)),
+            last_find: Some(Duration::from_secs(21)),
+            newest: Some((Duration::from_secs(61), assertion.to_owned())),
+            activity: Activity::Evaluating(jobs),
+            ..shown()
+        }
+    }
+
+    #[test]
+    fn the_panel_says_what_a_user_wants_to_know() {
+        insta::assert_snapshot!(panel(&learning(), NARROW).join("\n"), @"
+        run         z3 against cvc5
+        time        2m3s so far, 7m57s left, solvers take 93 % of the CPU time
+        evaluated   120 scripts (60/min), generation 3, 17 timeouts, 1 invalid
+        defects     1 confirmed defect
+        newest      1m1s ago: (assert (= (str.substr a 0 b) (str.replace (str.++ a a)…
+        candidates  6 candidates, 3 known, 1 refuted, the last 21s ago
+        coverage    15,000 lines (12 new in the last 10 generations)
+        front       7 scripts, best t-score 9.98, mean 4.50
+        now         job 1 evaluating for 4s, job 2 evaluating for 0s, job 3 waiting
+        ");
+    }
+
+    #[test]
+    fn a_wide_terminal_shows_more_of_the_newest_defect_and_of_the_jobs() {
+        insta::assert_snapshot!(panel(&learning(), 148).join("\n"), @r#"
+        run         z3 against cvc5
+        time        2m3s so far, 7m57s left, solvers take 93 % of the CPU time
+        evaluated   120 scripts (60/min), generation 3, 17 timeouts, 1 invalid
+        defects     1 confirmed defect
+        newest      1m1s ago: (assert (= (str.substr a 0 b) (str.replace (str.++ a a) "a" (int.to.str (str.len a)))))
+        candidates  6 candidates, 3 known, 1 refuted, the last 21s ago
+        coverage    15,000 lines (12 new in the last 10 generations)
+        front       7 scripts, best t-score 9.98, mean 4.50
+        now         job 1 evaluating for 4s, job 2 evaluating for 0s, job 3 waiting
+        "#);
+    }
+
+    #[test]
+    fn the_papers_algorithm_has_no_distinct_defects() {
+        insta::assert_snapshot!(panel(&shown(), NARROW).join("\n"), @"
+        run         z3 against cvc5
+        time        2m so far, 8m left
+        evaluated   120 scripts (60/min), generation 3, 17 timeouts, 1 invalid
+        defects     1 confirmed defect
+        newest      before this run was resumed
+        candidates  6 candidates, 1 refuted
+        coverage    15,000 lines
+        front       7 scripts, best t-score 9.98, mean 4.50
+        now         between generations
+        ");
+    }
+
+    #[test]
+    fn large_numbers_stay_within_the_width() {
+        let day = Duration::from_secs(100 * 86_400 - 1);
+        let progress = Progress {
+            generation: 123_456,
+            generations: Some(999_999),
+            evaluations: 12_345_678,
+            defects: 12_345,
+            distinct: Some(23_456),
+            candidates: 123_456,
+            explained: 123_456,
+            refuted: 123_456,
+            timeouts: 1_234_567,
+            invalid: 1_234_567,
+            lines: Some(1_234_567),
+            front: 123_456,
+            solver_share: Some(1.0),
+            elapsed: day,
+            left: None,
+            solver_left: Some(day),
+            ..Progress::default()
+        };
+        let shown = Shown {
+            progress,
+            best_t_score: 4799.98,
+            mean_t_score: Some(4799.98),
+            last_find: Some(day),
+            newest: Some((day, "(assert ".repeat(100))),
+            growth: Some((1_234_567, 10)),
+            activity: Activity::Evaluating(vec![Some(day); 256]),
+            ..learning()
+        };
+        for width in 0..200 {
+            let rows = panel(&shown, width);
+            assert!(rows.iter().all(|row| row.chars().count() <= width), "{rows:#?}");
+        }
+        insta::assert_snapshot!(panel(&shown, NARROW).join("\n"), @"
+        run         z3 against cvc5
+        time        100d2s so far, 99d23h59m59s of solver time left
+        evaluated   12,345,678 scripts (86/min), generation 123456/999999
+        defects     12,345 confirmed defects
+        newest      99d23h59m59s ago: (assert (assert (assert (assert (assert (assert…
+        candidates  259,257 candidates, 123,456 known, 123,456 refuted
+        coverage    1,234,567 lines (1,234,567 new in the last 10 generations)
+        front       123,456 scripts, best t-score 4799.98, mean 4799.98
+        now         job 1 evaluating for 99d23h59m59s
+        ");
+    }
+
+    #[test]
+    fn the_numbers_stay_while_a_candidate_is_confirmed() {
+        let confirming = |ended, of| {
+            let activity = Activity::Confirming { candidate: 1, ended, of };
+            let rows = panel(&Shown { activity, ..shown() }, NARROW);
+            assert_eq!(rows[..ROWS - 1], panel(&shown(), NARROW)[..ROWS - 1]);
+            rows[ROWS - 1].clone()
+        };
+        assert_eq!(confirming(2, Some(17)), "now         confirming candidate 001: run 3 of 17");
+        assert_eq!(confirming(17, Some(17)), "now         confirming candidate 001: run 18");
+        assert_eq!(confirming(0, None), "now         confirming candidate 001: run 1");
+    }
+
+    #[test]
+    fn a_defect_that_was_found_before_a_resume_is_not_denied() {
+        let newest = |distinct| {
+            let progress = Progress { distinct: Some(distinct), defects: 0, ..shown().progress };
+            panel(&Shown { progress, ..shown() }, NARROW)[4].clone()
+        };
+        assert_eq!(newest(0), "newest      none yet");
+        assert_eq!(newest(2), "newest      before this run was resumed");
+    }
+
+    #[test]
+    fn one_line_leaves_out_what_is_not_known() {
+        insta::assert_snapshot!(plain_line(&shown()), @"generation 3, 120 evaluations (60/min), 1 defect confirmed of 5 candidates, 1 invalid, 15000 lines, best t-score 9.98, mean 4.50, 8m left");
+        let progress = Progress { left: None, lines: None, invalid: 0, ..shown().progress };
+        let shown = Shown { progress, mean_t_score: None, ..shown() };
+        insta::assert_snapshot!(plain_line(&shown), @"generation 3, 120 evaluations (60/min), 1 defect confirmed of 5 candidates, best t-score 9.98, 2m so far");
+        let learning = Progress { distinct: Some(2), ..progress };
+        let line = plain_line(&Shown { progress: learning, ..shown.clone() });
+        assert!(line.contains(", 1 defect confirmed of 5 candidates, "), "{line}");
+        let by_cpu = Progress { solver_left: Some(Duration::from_secs(90)), ..progress };
+        assert!(plain_line(&Shown { progress: by_cpu, ..shown }).ends_with("9.98, 1m30s of solver time left"));
+    }
+}

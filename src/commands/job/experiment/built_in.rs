@@ -1,0 +1,78 @@
+//! The experiments that are built into the program, with their seeds: `experiment run table1` needs no clone.
+
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+
+use include_dir::{Dir, include_dir};
+
+use crate::solvers::solver::provision::Cache;
+use crate::support::failure::NotWritten;
+use crate::support::storage::write_atomically;
+
+static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/experiments");
+
+/// Their names, in order.
+pub(crate) fn names() -> Vec<&'static str> {
+    let specifications = FILES.files().filter_map(|file| file.path().to_str()?.strip_suffix(".toml"));
+    let mut names: Vec<&str> = specifications.collect();
+    names.sort_unstable();
+    names
+}
+
+/// The built-in experiment that `word` means, with or without `.toml`.
+pub(crate) fn named(word: &Path) -> Option<&'static str> {
+    let word = word.to_str()?;
+    names().into_iter().find(|name| *name == word.strip_suffix(".toml").unwrap_or(word))
+}
+
+/// The file of the built-in experiment `name`. The files are laid into the cache, where the plan can name its seeds for every
+/// later process, on a cluster too.
+///
+/// # Errors
+/// There is no cache, or it cannot be written.
+pub(crate) fn file(name: &str) -> anyhow::Result<PathBuf> {
+    let folder = Cache::locate()?.folder().join("experiments");
+    let not_written = |source| NotWritten { path: folder.clone(), source };
+    fs::create_dir_all(&folder).map_err(not_written)?;
+    let _lock = File::open(&folder).and_then(|lock| lock.lock().map(|()| lock)).map_err(not_written)?;
+    lay_out(&FILES, &folder)?;
+    Ok(folder.join(format!("{name}.toml")))
+}
+
+fn lay_out(files: &Dir<'_>, root: &Path) -> anyhow::Result<()> {
+    let folder = root.join(files.path());
+    fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder, source })?;
+    for file in files.files() {
+        let path = root.join(file.path());
+        if !fs::read(&path).is_ok_and(|there| there == file.contents()) {
+            write_atomically(&path, file.contents())?;
+        }
+    }
+    files.dirs().try_for_each(|below| lay_out(below, root))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::experiments::Spec;
+
+    #[test]
+    fn every_built_in_experiment_has_its_seeds_at_every_scale() {
+        let folder = tempfile::tempdir().expect("a folder");
+        lay_out(&FILES, folder.path()).expect("writable");
+        for name in names() {
+            let file = folder.path().join(format!("{name}.toml"));
+            if let Some(planted) = crate::experiments::planted::Planted::read(&file).expect(name) {
+                assert!(planted.arms(&[]).expect(name).len() > 20);
+                continue;
+            }
+            let spec = Spec::read(&file).expect(name);
+            for scale in spec.scale.keys() {
+                spec.plan(scale).expect(name);
+            }
+        }
+        assert!(folder.path().join("storm/cut.smt2").is_file());
+        let meant = ["table1", "table1.toml", "./table1", "table"].map(|word| named(Path::new(word)));
+        assert_eq!(meant, [Some("table1"), Some("table1"), None, None]);
+    }
+}

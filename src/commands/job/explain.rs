@@ -1,0 +1,116 @@
+//! An explanation: why one script is slow for the target, in a solver developer's terms.
+
+mod premise;
+
+use std::num::NonZeroUsize;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use super::input::{read_script, with_query};
+use crate::defects::explain::explainer::{Explainer, Limits, Observed};
+use crate::defects::explain::{Explanation, FLAME_GRAPH, Location, Sampler};
+use crate::defects::oracle::prover::InstalledProver;
+use crate::defects::reduce::property::Meter;
+use crate::report;
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::SolverSpec;
+use crate::solvers::solver::provision::{Cache, find_working, known_profiles};
+use crate::support::failure::NotWritten;
+use crate::support::storage::write_atomically;
+
+/// CPU time for which stacks are sampled, unless the limit is shorter.
+const SAMPLED: Duration = Duration::from_secs(1);
+/// The explanation as Markdown, in the folder of the results.
+pub const EXPLANATION: &str = "explanation.md";
+
+/// What an explanation is asked for.
+#[derive(Clone, Debug)]
+pub struct ExplainRequest {
+    /// The script that is slow for the target.
+    pub file: PathBuf,
+    /// The solver that is slow, as "NAME OPTION…" or "NAME@VERSION OPTION…".
+    pub target: SolverSpec,
+    /// The solver that is fast.
+    pub reference: SolverSpec,
+    /// A script much like FILE that is fast for the target: counts are compared with its; default: counts alone.
+    pub against: Option<PathBuf>,
+    /// The instrumented build of the target; default: NAME-gcov at the target's version, if it is there.
+    pub instrumented: Option<SolverSpec>,
+    /// CPU time of each run on FILE and its scaled copies.
+    pub limit: Duration,
+    /// CPU time of each run that counts lines.
+    pub observe_limit: Duration,
+    /// The target's own limit of those runs, in its own units (Z3: rlimit), so that counts are the same each time; default:
+    /// none, because such a limit may come long before the time goes.
+    pub observe_soft_limit: u64,
+    /// CPU time of all runs on scaled copies together.
+    pub budget: Duration,
+    /// Dimensions to measure at once.
+    pub jobs: NonZeroUsize,
+    /// A file with more solver profiles.
+    pub profiles: Option<PathBuf>,
+    /// Write explanation.md, flamegraph.svg, growth.svg and growth.csv in this folder.
+    pub out: Option<PathBuf>,
+}
+
+/// Explains, and writes what is drawn into the folder that is asked for.
+///
+/// # Errors
+/// When a file is not a sound script or the target does not take it, a solver is missing, a result cannot be written, or the user interrupts.
+pub fn run(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow::Result<Explanation> {
+    Ok(explained(args, interrupt)?.explanation)
+}
+
+/// An explanation, and where the solver is stuck.
+pub(crate) struct Explained {
+    explanation: Explanation,
+    location: Location,
+}
+
+impl Explained {
+    pub(crate) fn markdown(&self, has_graph: bool) -> String {
+        format!("{}\n{}", self.location.markdown(has_graph), self.explanation.markdown())
+    }
+
+    pub(crate) fn json(&self) -> serde_json::Result<String> {
+        let mut json = serde_json::to_value(&self.explanation)?;
+        json["stuck"] = self.location.json();
+        Ok(serde_json::to_string_pretty(&json)? + "\n")
+    }
+}
+
+/// As [`run`], with where the solver is stuck.
+pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow::Result<Explained> {
+    let script = with_query(&args.file, read_script(&args.file)?.0)?;
+    let relative = args.against.as_deref().map(read_script).transpose()?.map(|(script, _)| script);
+    if let Some(folder) = &args.out {
+        // What cannot be written must show now, not after a minute of runs.
+        std::fs::create_dir_all(folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
+    }
+    let cache = Cache::locate()?;
+    let profiles = known_profiles(args.profiles.as_deref(), &cache)?;
+    let target = find_working(&args.target, &profiles, &cache, interrupt)?;
+    let reference = InstalledProver::new(find_working(&args.reference, &profiles, &cache, interrupt)?);
+    let prover = InstalledProver::new(target.clone());
+    premise::check(args, (&script, relative.as_ref()), (&prover, &reference), interrupt)?;
+    let named = args.instrumented.as_ref();
+    let observed = Observed { cpu: args.observe_limit, soft: args.observe_soft_limit };
+    let scaled = Limits { each: args.limit, all: args.budget };
+    let explainer = Explainer::open(&target, named, (observed, scaled), &profiles, &cache, interrupt)?;
+    let pool = crate::support::threads::thread_pool(args.jobs.get())?;
+    let explanation = Explanation {
+        where_time_goes: explainer.where_time_goes(&script, relative.as_ref(), interrupt)?,
+        growth: explainer.growth(&script, (&prover, &reference), &pool, interrupt)?,
+    };
+    let sampling = (&Sampler::default(), args.limit.min(SAMPLED));
+    let location = Location::of(&script, (&target, reference.solver()), sampling, &Meter::default(), interrupt)?;
+    let explained = Explained { explanation, location };
+    if let Some(folder) = &args.out {
+        report::write_growth(&explained.explanation.growth, folder)?;
+        if let Some(graph) = explained.location.flame_graph() {
+            write_atomically(&folder.join(FLAME_GRAPH), graph.as_bytes())?;
+        }
+        write_atomically(&folder.join(EXPLANATION), explained.markdown(true).as_bytes())?;
+    }
+    Ok(explained)
+}

@@ -1,0 +1,84 @@
+//! The user's seed files, as a campaign wants them.
+
+use std::path::Path;
+
+use anyhow::Context;
+
+use crate::commands::console::Console;
+use crate::commands::job::input;
+use crate::commands::job::instances::scripts_at;
+use crate::smt::operator::seed::normalise_seed;
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::fragment::Fragment;
+use crate::smt::smtlib::parser::{ParseOptions, parse};
+use crate::smt::smtlib::printer::{self, PrintOptions};
+use crate::smt::smtlib::script::Script;
+
+/// The dialect in which seeds are recorded: the one that spells every operator.
+const DIALECT: Dialect = Dialect::SmtLib26;
+
+/// The scripts below a folder, or one script, in the order of their names, normalised. One that cannot be a seed is reported with the
+/// reason and left out.
+///
+/// # Errors
+/// When the folder cannot be read, has no scripts, or none of them can be a seed.
+pub(super) fn read(folder: &Path, fragment: &Fragment, console: &Console) -> anyhow::Result<Vec<(String, Script)>> {
+    let files = scripts_at(folder).with_context(|| format!("cannot read the seeds in {}", folder.display()))?;
+    anyhow::ensure!(!files.is_empty(), "there are no seeds in {}: no file ends in .smt2", folder.display());
+    let mut seeds = Vec::new();
+    for path in &files {
+        let name = name_of(path, folder);
+        match seed(path, fragment) {
+            Ok(script) => seeds.push((name, script)),
+            Err(reason) => {
+                tracing::warn!(file = name, reason = format!("{reason:#}"), "not a seed");
+                console.say(&format!("{name} is not used as a seed: {reason:#}"));
+            }
+        }
+    }
+    anyhow::ensure!(!seeds.is_empty(), "none of the {} files in {} can be a seed", files.len(), folder.display());
+    Ok(seeds)
+}
+
+/// The name of a seed's file in the record. Scripts of one name in two subfolders get two names.
+fn name_of(path: &Path, folder: &Path) -> String {
+    let below = path.strip_prefix(folder).ok().filter(|rest| !rest.as_os_str().is_empty());
+    let name = below.unwrap_or(Path::new(path.file_name().unwrap_or_default()));
+    let name = if input::is_standard_input(path) { Path::new("standard-input") } else { name };
+    // `a.smt` and `a.smt2` may lie in one folder.
+    let has_other_ending = below.is_some() && name.extension().is_none_or(|it| it != "smt2");
+    let name = if has_other_ending { name.with_added_extension("smt2") } else { name.with_extension("smt2") };
+    name.to_string_lossy().replace('/', "%2F")
+}
+
+fn seed(path: &Path, fragment: &Fragment) -> anyhow::Result<Script> {
+    let name = path.display().to_string();
+    let text = input::read(path)?;
+    let script = parse(&text, &name, &ParseOptions { dialect: input::dialect_in_run(path, &text) })?;
+    let script = normalise_seed(&script)?;
+    // Where all theories are searched, the solvers decide what they take.
+    if fragment.logic.as_str() != crate::smt::generator::graded::LOGIC {
+        fragment.admits(&script)?;
+    }
+    Ok(script.compacted())
+}
+
+/// Names and texts, for the record.
+pub(super) fn texts(seeds: &[(String, Script)]) -> Vec<(String, String)> {
+    seeds
+        .iter()
+        .map(|(name, script)| {
+            // Every operator of the table can be spelled in the canonical dialect.
+            (name.clone(), printer::print(script, DIALECT, &PrintOptions::default()).unwrap_or_default())
+        })
+        .collect()
+}
+
+/// Seeds from the record.
+///
+/// # Errors
+/// When a text is no longer a script.
+pub(super) fn parse_recorded(texts: &[(String, String)]) -> anyhow::Result<Vec<(String, Script)>> {
+    let options = ParseOptions { dialect: Some(DIALECT) };
+    texts.iter().map(|(name, text)| Ok((name.clone(), parse(text, name, &options)?.compacted()))).collect()
+}

@@ -1,0 +1,78 @@
+//! Fresh scripts of a generator, many of them.
+
+use std::num::NonZeroUsize;
+use std::path::PathBuf;
+use std::sync::{Mutex, PoisonError};
+
+use anyhow::Context;
+
+use super::batch::Batch;
+use super::patterns::patterns_at;
+use crate::smt::generator::small::Small;
+use crate::smt::generator::stringfuzz::RandomText;
+use crate::smt::generator::{Generator, STRINGS, logic_of};
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::fragment::Fragment;
+use crate::smt::smtlib::printer::{PrintOptions, print_into};
+use crate::smt::smtlib::script::Script;
+use crate::support::random::rng_for;
+
+/// What scripts in a dialect may use.
+pub fn fragment(dialect: Dialect) -> Fragment {
+    match dialect {
+        Dialect::SmtLib26 => Fragment::standard(),
+        Dialect::SmtLib25 => Fragment::paper(),
+        Dialect::SmtLib20 => Fragment::paper().spelled_in(Dialect::SmtLib20),
+    }
+}
+
+/// Writes scripts of a generator.
+///
+/// # Errors
+/// A folder that is not empty, or scripts that cannot be written.
+pub fn write(batch: &Batch, dialect: Dialect, generator: &dyn Generator) -> anyhow::Result<()> {
+    let options = PrintOptions::default();
+    batch.write(Script::new, |script, number, text| {
+        generator.generate_into(script, &mut rng_for(batch.seed, 0, number as u32));
+        Ok(print_into(text, script, dialect, &options)?)
+    })
+}
+
+/// Writes the first scripts of the smallest-first source in which none of the `known` patterns occurs.
+///
+/// # Errors
+/// As [`write()`]; patterns that cannot be read, or that occur in nearly all scripts.
+pub(crate) fn write_small(batch: &Batch, dialect: Dialect, generator: &str, known: &[PathBuf]) -> anyhow::Result<()> {
+    /// After so many scripts in a row with a known pattern, no other is expected.
+    const PATIENCE: usize = 1_000_000;
+    let known = patterns_at(known)?;
+    let logic = logic_of(generator).filter(|_| generator != STRINGS);
+    let fragment = logic.map_or_else(|| fragment(dialect), |logic| fragment(dialect).in_logic(logic));
+    let source = Mutex::new((Small::new(&fragment, batch.seed), 0..));
+    // Each script follows from those before it.
+    Batch { jobs: NonZeroUsize::MIN, ..batch.clone() }.write(
+        || (),
+        |(), number, text| {
+            let (small, places) = &mut *source.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut scripts = places.take(PATIENCE).map_while(|place| small.nth(place));
+            let script = scripts.find(|script| !known.iter().any(|pattern| pattern.occurs(script)));
+            let script = script.with_context(|| format!("only {} small scripts have no known pattern", number - 1))?;
+            Ok(print_into(text, &script, dialect, &PrintOptions::default())?)
+        },
+    )
+}
+
+/// Texts are written as they are, with a line end behind them.
+///
+/// # Errors
+/// As [`write()`].
+pub fn write_texts(batch: &Batch, recipe: &RandomText) -> anyhow::Result<()> {
+    batch.write(
+        || (),
+        |(), number, text| {
+            recipe.generate_into(text, &mut rng_for(batch.seed, 0, number as u32));
+            text.push('\n');
+            Ok(())
+        },
+    )
+}

@@ -1,0 +1,70 @@
+//! The released versions of a solver between two of them.
+
+use anyhow::{Context, bail, ensure};
+
+use super::{Bisect, History, Revision};
+use crate::commands::job::solvers::provided;
+use crate::defects::guard::test::{Outcome, Test};
+use crate::defects::oracle::prover::InstalledProver;
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::{Profiles, SolverSpec, Source};
+use crate::solvers::solver::provision::releases;
+
+pub(super) struct Releases {
+    solvers: Vec<SolverSpec>,
+    revisions: Vec<Revision>,
+    profiles: Profiles,
+}
+
+impl Releases {
+    pub(super) fn of(args: &Bisect, interrupt: &Interrupt) -> anyhow::Result<Self> {
+        let profiles = args.suite.profiles()?;
+        let released = |text: &str| {
+            let spec = SolverSpec::parse(text).ok().filter(|spec| !spec.is_path());
+            let known = spec.and_then(|spec| Some((profiles.get(&spec).ok()?, spec)));
+            known.with_context(|| {
+                format!("{text} is not a released solver, such as z3@5.4.2; git revisions need --build and --target")
+            })
+        };
+        let (((_, first), good), ((profile, last), bad)) = (released(&args.good)?, released(&args.bad)?);
+        ensure!(good.name == bad.name && first < last, "--good must be an older version of the solver of --bad");
+        ensure!(
+            good.options.is_empty() || good.options == bad.options,
+            "all versions get the same options: name them with --bad"
+        );
+        let Source::Pypi { package, .. } = &profile.source else {
+            bail!("the releases of {} cannot be listed: name them to `matrix`", bad.name)
+        };
+        let between = releases(package, interrupt)?.into_iter().filter(|it| first < *it && *it < last);
+        let versions = std::iter::once(first.clone()).chain(between).chain([last.clone()]);
+        let solvers: Vec<_> = versions.map(|it| SolverSpec { version: Some(it), ..bad.clone() }).collect();
+        // A mistyped end must not pass for a release that is skipped.
+        for end in [solvers.first(), solvers.last()].into_iter().flatten() {
+            provided(end, &profiles, interrupt)?;
+        }
+        Ok(Releases {
+            revisions: solvers.iter().map(|it| Revision { name: it.to_string(), subject: None }).collect(),
+            solvers,
+            profiles,
+        })
+    }
+}
+
+impl History for Releases {
+    fn revisions(&self) -> &[Revision] {
+        &self.revisions
+    }
+
+    fn test(
+        &mut self,
+        revision: usize,
+        tests: &[&Test],
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<Result<Vec<Outcome>, String>> {
+        let solver = match provided(&self.solvers[revision], &self.profiles, interrupt) {
+            Err(error) if !interrupt.is_set() => return Ok(Err(crate::support::failure::message(&error))),
+            solver => InstalledProver::new(solver?),
+        };
+        tests.iter().map(|test| Ok(test.run(&solver, interrupt)?.outcome)).collect::<anyhow::Result<_>>().map(Ok)
+    }
+}

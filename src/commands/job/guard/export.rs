@@ -1,0 +1,77 @@
+//! `export`: regression tests for a solver's own suite.
+
+use std::collections::BTreeSet;
+use std::io::Write;
+use std::path::PathBuf;
+
+use super::suite::Suite;
+use crate::commands::job::place::new_folder;
+use crate::commands::job::solvers::installed_verifiers;
+use crate::defects::guard::export::Format;
+use crate::defects::oracle::each_query::Judge;
+use crate::defects::oracle::prover::{InstalledProver, Prover};
+use crate::smt::smtlib::canonical::canonical_hash;
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::provision::Cache;
+use crate::support::number::counted;
+use crate::support::stderr::say;
+use crate::support::storage::write_atomically;
+
+#[derive(Clone, Debug, clap::Args)]
+#[command(after_help = "\
+Examples:
+  mulstringfuzz export nights/1 --format z3 --out new-tests
+  mulstringfuzz export runs/cvc5/defects/002 --format cvc5 --out new-tests")]
+pub(crate) struct Export {
+    #[command(flatten)]
+    suite: Suite,
+    /// The test suite to write for
+    #[arg(long, value_enum)]
+    format: Format,
+    /// A new folder for the tests
+    #[arg(long, short, value_name = "DIR")]
+    out: PathBuf,
+}
+
+impl Export {
+    pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
+        let tests = self.suite.tests(false)?;
+        let verifiers: Vec<_> =
+            installed_verifiers(&self.suite.profiles()?, &Cache::locate()?).map(InstalledProver::new).collect();
+        let provers: Vec<&dyn Prover> = verifiers.iter().map(|it| it as &dyn Prover).collect();
+        new_folder(&self.out)?;
+        let mut names = BTreeSet::new();
+        for test in &tests {
+            if self.format == Format::Z3 && !test.options.is_empty() {
+                say!("warning: {} is left out, because its answers may depend on its COMMAND-LINE", test.name);
+                continue;
+            }
+            let Some(answers) = test.verified_answers(Judge { provers: &provers, limit: test.limit, interrupt })?
+            else {
+                say!(
+                    "warning: {} is left out, because its answer cannot be verified; `mulstringfuzz setup z3 cvc5` \
+                     installs more solvers, or add (set-info :status …) to a copy",
+                    test.name
+                );
+                continue;
+            };
+            // Numbers of defects repeat from run to run, and the tests of all runs go into one suite.
+            let name = format!("fuzz-{:08x}", canonical_hash(&test.script) as u32);
+            for (ending, text) in test.exported(self.format, &answers)? {
+                write_atomically(&self.out.join(format!("{name}.{ending}")), text.as_bytes())?;
+            }
+            writeln!(output, "{}.smt2: {}", self.out.join(&name).display(), test.name)?;
+            names.insert(name);
+        }
+        anyhow::ensure!(tests.is_empty() || !names.is_empty(), "no test was written");
+        let tests = counted(names.len(), "test");
+        if self.format == Format::Z3 {
+            return Ok(writeln!(output, "{tests} for regressions/smt2/ of Z3Prover/z3test")?);
+        }
+        writeln!(
+            output,
+            "{tests} for test/regress/cli/regress1/; add these lines to regress_1_tests in test/regress/cli/CMakeLists.txt:"
+        )?;
+        Ok(names.iter().try_for_each(|name| writeln!(output, "  regress1/{name}.smt2"))?)
+    }
+}

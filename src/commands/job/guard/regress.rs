@@ -1,0 +1,109 @@
+//! `regress`: a quick pass or fail.
+
+use std::io::Write;
+use std::num::NonZeroUsize;
+use std::path::PathBuf;
+
+use rayon::prelude::*;
+use serde_json::json;
+
+use super::suite::Suite;
+use crate::commands::exit::{self, Status};
+use crate::commands::job::solvers::provided;
+use crate::defects::guard::test::{Outcome, Tested};
+use crate::defects::oracle::prover::{InstalledProver, Prover};
+use crate::report::junit::{self, Case, junit};
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::SolverSpec;
+use crate::support::failure::{self, ChildFailed};
+use crate::support::number::{counted, positive};
+use crate::support::storage::write_atomically;
+
+/// The exit codes at which `git bisect run` skips a commit, and at which it stops.
+const SKIP: i32 = 125;
+const STOP: i32 = 128;
+
+#[derive(Clone, Debug, clap::Args)]
+#[command(after_help = "\
+Examples:
+  mulstringfuzz regress nights --target ./build/z3
+  mulstringfuzz regress nights/1/defects/001 --target ./build/z3 --bisect")]
+pub(crate) struct Regress {
+    #[command(flatten)]
+    suite: Suite,
+    /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or the path of an executable
+    #[arg(long, value_name = "SOLVER")]
+    target: SolverSpec,
+    /// For `git bisect run`: exit with 125 if the solver is unusable or refuses a script, and with 128 on bad input
+    #[arg(long)]
+    bisect: bool,
+    /// Also try up to eight more witnesses of each defect
+    #[arg(long)]
+    witnesses: bool,
+    /// Runs at once
+    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>)]
+    jobs: NonZeroUsize,
+    /// Write the results to this file as XML for CI services
+    #[arg(long, value_name = "FILE")]
+    junit: Option<PathBuf>,
+    /// Print the results as JSON
+    #[arg(long)]
+    json: bool,
+}
+
+impl Regress {
+    pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+        self.test_all(interrupt, output).map_err(|error| {
+            let code = if exit::code(&error) == exit::NO_SOLVER { SKIP } else { STOP };
+            if self.bisect && !interrupt.is_set() {
+                ChildFailed { message: failure::message(&error), code: Some(code) }.into()
+            } else {
+                error
+            }
+        })
+    }
+
+    fn test_all(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+        let tests = self.suite.tests(self.witnesses)?;
+        let target = InstalledProver::new(provided(&self.target, &self.suite.profiles()?, interrupt)?);
+        let pool = crate::support::threads::thread_pool(self.jobs.get())?;
+        let results: Vec<Tested> =
+            pool.install(|| tests.par_iter().map(|test| test.run(&target, interrupt)).collect::<Result<_, _>>())?;
+        let [passed, failed, errors] = [Outcome::Pass, Outcome::Fail, Outcome::Error]
+            .map(|it| results.iter().filter(|result| result.outcome == it).count());
+        let (mut rows, mut cases) = (Vec::new(), Vec::new());
+        for (test, Tested { outcome, detail, seconds }) in tests.iter().zip(results) {
+            if !self.json {
+                writeln!(
+                    output,
+                    "{:5} {}: {detail} ({seconds:.2} s)",
+                    format!("{outcome:?}").to_uppercase(),
+                    test.name
+                )?;
+            }
+            rows.push(json!({ "name": test.name, "outcome": outcome, "detail": detail, "seconds": seconds }));
+            let failure = junit::Outcome::Failed { why: detail, text: test.file.display().to_string() };
+            cases.push(Case {
+                name: test.name.clone(),
+                outcome: if outcome == Outcome::Pass { junit::Outcome::Passed } else { failure },
+            });
+        }
+        if self.json {
+            writeln!(
+                output,
+                "{:#}",
+                json!({ "target": target.name(), "passed": passed, "failed": failed, "errors": errors, "tests": rows })
+            )?;
+        } else {
+            writeln!(output, "{} passes {passed} of {}", target.name(), counted(tests.len(), "test"))?;
+        }
+        self.junit.iter().try_for_each(|file| write_atomically(file, junit("regress", &cases).as_bytes()))?;
+        match (failed, errors) {
+            (0, 0) => Ok(Status::Done),
+            (0, _) if self.bisect => {
+                Err(failure::SolverUnusable(format!("{} could not be tested", counted(errors, "script"))).into())
+            }
+            _ => Ok(Status::DefectsFound),
+        }
+    }
+}

@@ -1,0 +1,60 @@
+//! The file of `--lists`: read, given to the solvers, and told as it would be without one.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use anyhow::Context;
+
+use crate::defects::hunt::lists::{Lists, Texts};
+use crate::defects::oracle::prover::InstalledProver;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::provision::{Cache, known_profiles};
+
+/// What stands above the lists that are printed.
+const HEAD: &str = "\
+# Text lists for `hunt --lists FILE`. They add to the built-in crash detection and cannot turn it off.
+#
+# crash       an output line that contains one of these is a crash message; a signal always counts as a crash
+# ignore      an output that contains one of these is ignored: that solver's result for the instance is discarded
+# duplicates  a finding whose reason or evidence contains one of these is known: it is counted, but not reported
+#
+# Lists above the first [solver.NAME] apply to all solvers.
+";
+
+/// The lists in a file; empty ones without.
+///
+/// # Errors
+/// A file that cannot be read, or is wrong.
+pub(super) fn read(file: Option<&Path>) -> anyhow::Result<Lists> {
+    let Some(file) = file else { return Ok(Lists::default()) };
+    let name = file.display().to_string();
+    let text = crate::smt::text::read_settings(file).with_context(|| format!("cannot read {name}"))?;
+    Ok(Lists::read(&text, &name)?)
+}
+
+/// The solvers, whose outputs are read by the lists.
+pub(super) fn applied(lists: &Lists, provers: Vec<InstalledProver>) -> Vec<InstalledProver> {
+    let apply = |prover: InstalledProver| {
+        let texts = lists.of(&prover.solver().spec);
+        prover.with_texts(&texts.crash, &texts.ignore)
+    };
+    provers.into_iter().map(apply).collect()
+}
+
+/// The lists that hold, as a file: what is built in, of the profiles, and of the user's file.
+///
+/// # Errors
+/// A file that cannot be read, or is wrong.
+pub fn lists_in_force(file: Option<&Path>, profiles: Option<&Path>) -> anyhow::Result<String> {
+    let mut lists = read(file)?;
+    lists.all.crash.splice(0..0, Answer::crash_messages().iter().map(|&text| text.to_owned()));
+    let profiles = known_profiles(profiles, &Cache::locate()?)?;
+    let of_profiles: BTreeMap<&str, &[String]> =
+        profiles.iter().map(|profile| (profile.name.as_str(), profile.crashes.as_slice())).collect();
+    for (name, crashes) in of_profiles.into_iter().filter(|(_, crashes)| !crashes.is_empty()) {
+        let texts: &mut Texts = lists.solver.entry(name.to_owned()).or_default();
+        texts.crash.splice(0..0, crashes.iter().cloned());
+    }
+    let text = toml::to_string_pretty(&lists).context("the lists cannot be printed")?;
+    Ok(format!("{HEAD}\n{text}"))
+}

@@ -1,0 +1,173 @@
+//! The patterns that a user means by a path: those of a file, or those that a triage or a run has learned.
+
+use std::collections::BTreeSet;
+use std::os::unix::fs::FileTypeExt;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, ensure};
+
+use super::folders::{Results, is_run_or_triage};
+use super::input::{read, read_script};
+use super::instances::scripts_at;
+use super::known::whole_record;
+use crate::defects::known::{self, Pattern};
+use crate::defects::store::views::{CLUSTERS, ISSUE};
+use crate::fuzzing::record::{INSTANCE, Lesson};
+use crate::smt::smtlib::script::Script;
+use crate::support::stderr::say;
+use crate::support::storage::names::{DEFECTS, PATTERN, REDUCED};
+use crate::support::storage::read_json;
+
+/// What is known at a path.
+#[derive(Default)]
+pub(super) struct KnownAt {
+    pub(super) patterns: Vec<Pattern>,
+    /// Scripts that the user names, and the reduced scripts of a run or triage that has no pattern at all.
+    unlearned: Vec<PathBuf>,
+}
+
+/// The patterns at these paths, in their order. Where a run or triage has none, each confirmed script is its own pattern.
+///
+/// # Errors
+/// As [`known_at`].
+pub(crate) fn patterns_at(paths: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
+    let mut all = Vec::new();
+    for path in paths {
+        let KnownAt { patterns, unlearned } = known_at(path)?;
+        all.extend(patterns);
+        all.extend(whole_scripts(&unlearned)?);
+    }
+    Ok(all)
+}
+
+/// What is known at a path: the patterns of a file, or the defects of the runs and triages in a folder.
+///
+/// # Errors
+/// A path that cannot be read, a file that holds no pattern, or a folder that has neither patterns nor results.
+pub(super) fn known_at(path: &Path) -> anyhow::Result<KnownAt> {
+    let path = whole_record(path);
+    if !path.is_dir() {
+        if script_in(path).is_some() {
+            return Ok(KnownAt { unlearned: vec![path.to_owned()], ..KnownAt::default() });
+        }
+        return Ok(KnownAt { patterns: patterns_in(path)?, ..KnownAt::default() });
+    }
+    let files = scripts_at(path)?;
+    let is_result = |folder: &Path| is_run_or_triage(folder) || Results::Experiment.are_in(folder);
+    let (has_results, below) = (is_result(path), super::instances::sorted(path)?);
+    // A nightly job's folder is empty at first, and its runs may have no defects.
+    let is_for_runs = below.is_empty() || below.iter().any(|it| is_result(it));
+    ensure!(
+        has_results || is_for_runs || !files.is_empty(),
+        "{} has no run, triage, pattern or script in it",
+        path.display()
+    );
+    // The run or triage of HOME/defects/NNN/FILE.
+    let home = |file: &Path| file.ancestors().nth(3).map(Path::to_owned);
+    let learned: BTreeSet<_> = files.iter().filter(|file| file.ends_with(PATTERN)).map(|file| home(file)).collect();
+    let (mut known, mut unreduced) = (KnownAt::default(), Vec::new());
+    for file in files {
+        let has_beside = |name: &str| file.with_file_name(name).is_file();
+        let has_learned = learned.contains(&home(&file));
+        if file.ends_with(PATTERN) {
+            known.patterns.extend(patterns_in(&file)?);
+        } else if file.ends_with(REDUCED) && !has_beside(PATTERN) && is_confirmed(&file) {
+            known.unlearned.extend((!has_learned).then(|| file.clone()));
+        } else if file.ends_with(INSTANCE) && !has_beside(REDUCED) && !has_learned && is_confirmed(&file) {
+            unreduced.push(file);
+        } else if !has_results && file.parent() == Some(path) && !file.ends_with(INSTANCE) && !has_beside(PATTERN) {
+            let KnownAt { patterns, unlearned } = known_at(&file)?;
+            known.patterns.extend(patterns);
+            known.unlearned.extend(unlearned);
+        }
+    }
+    known.patterns.extend(whole_scripts(&unreduced)?);
+    Ok(known)
+}
+
+/// Whether a script lies in the folder of a confirmed defect, of a run or of a triage.
+fn is_confirmed(file: &Path) -> bool {
+    let is_in = |name: &str| file.ancestors().nth(2).is_some_and(|folder| folder.ends_with(name));
+    // Format 1 has no text of an issue.
+    let says_so = || {
+        let report = read_json::<serde_json::Value>(&file.with_file_name("report.json"));
+        report.ok().flatten().is_some_and(|report| !report["confirmed"].is_null())
+    };
+    is_in(DEFECTS) || file.with_file_name(ISSUE).is_file() || (is_in(CLUSTERS) && says_so())
+}
+
+fn whole_scripts(files: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
+    let mut patterns = Vec::new();
+    for (file, number) in files.iter().zip(1..) {
+        match known::of_whole(&read_script(file)?.0, &format!("defect-{number}")) {
+            Some(pattern) => patterns.push(pattern),
+            None => say!("warning: {} cannot serve as a pattern, so its defect may be found again", file.display()),
+        }
+    }
+    Ok(patterns)
+}
+
+fn patterns_in(file: &Path) -> anyhow::Result<Vec<Pattern>> {
+    let texts = match lessons_in(file)? {
+        Some(lessons) => lessons.into_iter().filter_map(|lesson| lesson.pattern).collect(),
+        None => vec![read(file)?],
+    };
+    let read = texts.iter().map(|text| known::read(text, &file.display().to_string()));
+    Ok(read.collect::<Result<Vec<_>, _>>().context("a pattern cannot be read")?.concat())
+}
+
+/// The lines of a `known.jsonl` that lies apart from its run; `None` for any other file.
+pub(super) fn lessons_in(file: &Path) -> anyhow::Result<Option<Vec<Lesson>>> {
+    if is_pipe(file) {
+        return Ok(None);
+    }
+    let text = read(file)?;
+    let text = text.trim_start_matches('\u{feff}');
+    let is_json = text.starts_with('{') || file.extension().is_some_and(|extension| extension == "jsonl");
+    let lessons = is_json.then(|| serde_json::Deserializer::from_str(text).into_iter().collect::<Result<_, _>>());
+    lessons.transpose().with_context(|| format!("{} is not the known.jsonl of a run", file.display()))
+}
+
+/// A pipe, such as the shell's `<(…)`, can be read only once, so it is taken to hold patterns.
+fn is_pipe(file: &Path) -> bool {
+    file.metadata().is_ok_and(|metadata| metadata.file_type().is_fifo())
+}
+
+/// The script in a file, if it asserts something. A file of patterns has only definitions.
+pub(super) fn script_in(file: &Path) -> Option<Script> {
+    if is_pipe(file) {
+        return None;
+    }
+    Some(read_script(file).ok()?.0).filter(|script| script.assertions().next().is_some())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn patterns_may_come_from_a_pipe() {
+        let (reader, mut writer) = std::io::pipe().expect("a pipe");
+        std::io::Write::write_all(&mut writer, b"(define-fun a ((s String)) String (str.at s 1))").expect("room");
+        drop(writer);
+        let path = format!("/dev/fd/{}", std::os::fd::AsRawFd::as_raw_fd(&reader));
+        assert_eq!(patterns_at(&[path.into()]).expect("patterns").len(), 1);
+    }
+
+    #[test]
+    fn a_folder_means_the_patterns_in_it_and_a_file_its_own() {
+        let folder = tempfile::tempdir().expect("a folder");
+        let cluster = folder.path().join("clusters/001");
+        std::fs::create_dir_all(&cluster).expect("a folder");
+        assert!(format!("{:#}", patterns_at(&[folder.path().into()]).expect_err("none")).contains("has no run"));
+        std::fs::write(cluster.join("reduced.smt2"), "(check-sat)").expect("a file");
+        std::fs::write(cluster.join(PATTERN), "(define-fun a ((s String)) String (str.at s 1))").expect("a file");
+        let named = |path: &Path| -> Vec<String> {
+            let patterns = patterns_at(&[path.to_owned()]).expect("patterns");
+            patterns.iter().map(|pattern| pattern.name.to_string()).collect()
+        };
+        assert_eq!(named(folder.path()), ["a"]);
+        assert_eq!(named(&cluster.join(PATTERN)), ["a"]);
+        assert!(patterns_at(&[cluster.join("reduced.smt2")]).is_err());
+    }
+}

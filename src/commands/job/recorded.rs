@@ -1,0 +1,69 @@
+//! A run that is recorded: its configuration, and whether the solvers are still those that it was made with.
+
+use std::os::unix::fs::MetadataExt;
+use std::path::Path;
+
+use anyhow::Context;
+
+use crate::fuzzing::config::{Config, Settings};
+use crate::fuzzing::record::format::{Environment, SolverRecord};
+use crate::fuzzing::record::read_environment;
+use crate::solvers::solver::installed::Solver;
+use crate::support::stderr::say;
+use crate::support::storage::{RecordError, names, version};
+
+/// The configuration and the environment of an earlier run.
+pub(crate) fn recorded(root: &Path) -> anyhow::Result<(Config, Environment)> {
+    version::check(root)?;
+    let config = root.join(names::CONFIG);
+    if !config.is_file() {
+        return Err(RecordError::NotARun { path: root.to_owned(), missing: names::CONFIG }.into());
+    }
+    let settings = Settings::read(&config)?;
+    // A run's own configuration says everything: defaults in place of what is lost would be another run's.
+    if settings.target.is_none() || settings.reference.is_none() || settings.seed.is_none() {
+        return Err(RecordError::damaged(&config, "it does not name target, reference and seed").into());
+    }
+    Ok((Config::resolve(settings)?, read_environment(root)?))
+}
+
+/// Adds the operators of the run's theories to the signature table.
+pub(crate) fn load_theories(config: &Config) -> anyhow::Result<()> {
+    super::input::load_theories(&config.theories)
+}
+
+/// Checks that the solver in a role is that of an earlier run, and warns if it has been built again since.
+///
+/// # Errors
+/// Names both versions.
+pub(crate) fn check_same(environment: &Environment, role: &str, solver: &Solver) -> anyhow::Result<()> {
+    let now = record(solver);
+    let before = environment.solvers.get(role).with_context(|| format!("the run had no {role} solver"))?;
+    anyhow::ensure!(
+        (&now.name, &now.version) == (&before.name, &before.version),
+        "the run's {role} was {} {}, this is {} {}",
+        before.name,
+        before.version,
+        now.name,
+        now.version
+    );
+    if before.modified_at.is_some() && before.modified_at != now.modified_at {
+        say!(
+            "warning: the {role}, {}, has changed since the run began: the results may mix two builds",
+            now.executable
+        );
+    }
+    Ok(())
+}
+
+/// What is recorded of a solver.
+pub(crate) fn record(solver: &Solver) -> SolverRecord {
+    let arguments = solver.profile.arguments.iter().chain(solver.spec.arguments()).cloned().collect();
+    SolverRecord {
+        name: solver.spec.name.clone(),
+        version: solver.version.to_string(),
+        executable: solver.executable.display().to_string(),
+        arguments,
+        modified_at: solver.executable.metadata().ok().map(|file| file.mtime()),
+    }
+}

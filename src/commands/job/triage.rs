@@ -1,0 +1,249 @@
+//! A triage: from the raw findings of runs to few, distinct, confirmed, small defects with a report each.
+
+mod gather;
+mod solvers;
+
+use std::fs;
+use std::num::NonZeroUsize;
+use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
+
+use anyhow::Context;
+
+use crate::commands::job::fuzz::aftermath::recount;
+use crate::commands::job::recorded::recorded;
+use crate::defects::store::views::{self, CLUSTERS, LIST, List, REPORT};
+use crate::defects::store::{Dismissal, Examine, Plan, Session, Stage, Step, Store, Told, advance, import, is_pending};
+use crate::defects::triage::known::Known;
+use crate::defects::triage::overview::{Stopped, Triage};
+use crate::fuzzing::config::{Config, Settings};
+use crate::fuzzing::record::{open_defects, read_summary};
+use crate::report;
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::SolverSpec;
+use crate::support::failure::NotWritten;
+use crate::support::number::counted;
+use crate::support::stderr::{progress, say};
+use crate::support::storage::{RunDirectory, names, version};
+
+/// What a triage is asked for.
+#[derive(Clone, Debug)]
+pub struct TriageRequest {
+    /// Run directories (their candidates and defects), folders of scripts, or scripts.
+    pub inputs: Vec<PathBuf>,
+    /// Where the result goes: a new folder, or that of an earlier triage, whose facts are kept as far as they still hold.
+    pub out: PathBuf,
+    /// The solver under test, as "NAME OPTION…" or "NAME@VERSION OPTION…".
+    pub target: SolverSpec,
+    /// The solver that is quick.
+    pub reference: SolverSpec,
+    /// Another version of the target, on which the defects are tried too; may be repeated.
+    pub also: Vec<SolverSpec>,
+    /// CPU time in which the target must fail to answer.
+    pub limit: Duration,
+    /// CPU time of the runs that confirm, the limit at least [default: four times the limit].
+    pub confirm_limit: Option<Duration>,
+    /// CPU time of solvers after which nothing is begun any more, but for the list of what there is.
+    pub budget: Option<Duration>,
+    /// What is known already: earlier runs and triages, patterns or scripts. Their causes are left out.
+    pub known: Vec<PathBuf>,
+    /// Leave out where the time goes and how it grows.
+    pub no_explain: bool,
+    /// Instances to reduce at once.
+    pub jobs: NonZeroUsize,
+    /// A file with more solver profiles.
+    pub profiles: Option<PathBuf>,
+    /// How far it goes.
+    pub extent: Extent,
+}
+
+impl TriageRequest {
+    /// The triage of a run in the run's own folder, with its solvers and limits, on one core and without a budget.
+    pub(crate) fn of_run(root: &Path, config: &Config, profiles: Option<&Path>) -> anyhow::Result<Self> {
+        Ok(TriageRequest {
+            inputs: vec![root.to_owned()],
+            out: root.join(names::TRIAGE),
+            target: config.target.parse()?,
+            reference: config.reference.parse()?,
+            also: Vec::new(),
+            limit: config.limit,
+            confirm_limit: Some(config.confirm.limit),
+            budget: None,
+            known: Vec::new(),
+            no_explain: false,
+            jobs: NonZeroUsize::MIN,
+            profiles: profiles.map(Path::to_owned),
+            extent: Extent::Reports,
+        })
+    }
+}
+
+/// How far a triage goes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Extent {
+    /// Reports on defects, as good as the budget allows. What an earlier triage has reduced costs nothing.
+    #[default]
+    Reports,
+    /// The number of distinct defects that a budget pays for, and nothing else. What an earlier triage has reduced costs what
+    /// it did, so that one that was stopped comes to what it would have come to without the stop.
+    Counts,
+}
+
+/// Where solvers and limit come from if the user names none: the first run among the inputs, else the paper.
+///
+/// # Errors
+/// That run's configuration is damaged.
+pub fn usual_settings(inputs: &[PathBuf]) -> anyhow::Result<Config> {
+    inputs.iter().try_for_each(|input| version::check(input))?;
+    match inputs.iter().find(|input| input.join(names::CONFIG).is_file()) {
+        Some(run) => {
+            Ok(recorded(run).context("name --target, --reference and --limit to replace the run's settings")?.0)
+        }
+        None => Ok(Config::resolve(Settings::default())?),
+    }
+}
+
+/// The files of the triage in `out` that people read: the list, then each defect's report, the worst first.
+pub fn pages(triage: &Triage, out: &Path) -> Vec<PathBuf> {
+    let reports = triage.defects.iter().map(|defect| format!("{CLUSTERS}/{:03}/{REPORT}", defect.number));
+    std::iter::once(LIST.to_owned()).chain(reports).map(|name| out.join(name)).collect()
+}
+
+/// Triages the instances.
+///
+/// # Errors
+/// An input that cannot be read, a solver that is missing, or a result that cannot be written.
+pub fn run(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::Result<Triage> {
+    Ok(listed(request, interrupt)?.triage)
+}
+
+/// As [`run`], with the causes. A triage of a run into the run's own folder brings that run up to date.
+pub(crate) fn listed(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::Result<List> {
+    gather::check(request)?;
+    let run = gather::own_run(request).filter(|root| !RunDirectory::is_in_use(root));
+    let run = run.map(|root| RunDirectory::open(&root)).transpose()?;
+    let list = triaged(request, run.as_ref(), interrupt, None)?;
+    if let Some(run) = run
+        && let Some(mut summary) = read_summary(run.root())?
+    {
+        recount(&run, &mut summary)?;
+    }
+    Ok(list)
+}
+
+/// Triages the inputs, or advances the store of `run`. At the `deadline` solvers are stopped at once, and the list is written.
+///
+/// # Errors
+/// As [`run`].
+pub(super) fn triaged(
+    args: &TriageRequest,
+    run: Option<&RunDirectory>,
+    interrupt: &Interrupt,
+    deadline: Option<Instant>,
+) -> anyhow::Result<List> {
+    interrupt.until(deadline, |halt| {
+        let inputs = run.is_none().then(|| gather::inputs(args)).transpose()?;
+        // What cannot be written must show now, not after runs.
+        fs::create_dir_all(&args.out).map_err(|source| NotWritten { path: args.out.clone(), source })?;
+        let known = gather::known_patterns(args)?;
+        let session = solvers::session(args, known.clone(), halt)?;
+        let _alone = RunDirectory::claim(&args.out)?;
+        let (mut store, run) = match run.map(|run| store_of_run(run, &args.out, &session, halt)).transpose()?.flatten()
+        {
+            Some(store) => (store, run),
+            None => {
+                (gather::store(args, inputs.map_or_else(|| gather::inputs(args), Ok)?, (&session, &known), halt)?, None)
+            }
+        };
+        store.save()?;
+        let further = match args.extent {
+            Extent::Reports => &[Step::Locate, Step::Finish, Step::Generalise, Step::Explain][..],
+            Extent::Counts => &[],
+        };
+        let triaging = Triaging { args, run, session: &session };
+        let taken_over = if run.is_some() { 0 } else { store.defects().count() };
+        // A first triage answers quickly. A run, or a triage that goes on, has time for more evidence.
+        let repeats = args.extent == Extent::Reports && (run.is_some() || taken_over > 0);
+        let mut steps = further.to_vec();
+        steps.extend((args.extent == Extent::Reports).then_some(Step::Retry));
+        if repeats {
+            steps.extend([Step::FinishSmall, Step::Repeat]);
+        }
+        triaging.advance_all(&mut store, &steps, halt)?;
+        let is_cut = is_pending(&store, &session, &Plan::of_triage(&store, None, further));
+        let stopped = if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
+        let list = triaging.write(&mut store, is_cut.then_some(stopped), taken_over)?;
+        let internal = store.entries().iter().filter(|it| matches!(it.dismissed, Some(Dismissal::Internal(_)))).count();
+        if internal > 0 {
+            let folder = args.out.join(names::INTERNAL_ERRORS);
+            say!("internal error on {}, kept in {}: please report it", counted(internal, "instance"), folder.display());
+        }
+        Ok(list)
+    })
+}
+
+/// `None` if a solver has changed since the run.
+fn store_of_run(run: &RunDirectory, out: &Path, session: &Session, halt: &Interrupt) -> anyhow::Result<Option<Store>> {
+    open_defects(run.root())?;
+    let mut store = import::of_run(run.root(), &session.setting())?;
+    if !session.has_made(&store, halt) {
+        say!("warning: a solver has changed since the run, so the run's own defects stay as they are");
+        return Ok(None);
+    }
+    version::stamp(run.root())?;
+    store.set(session.setting());
+    // A triage with other options may have used this folder. From now on it is a view of the run's store.
+    if let Some(earlier) = Store::read(out)? {
+        import::adopt(&mut store, &earlier, &[]);
+        store.save()?;
+        gather::set_aside(out)?;
+    }
+    Ok(Some(store))
+}
+
+struct Triaging<'a> {
+    args: &'a TriageRequest,
+    run: Option<&'a RunDirectory>,
+    session: &'a Session,
+}
+
+impl Triaging<'_> {
+    fn advance_all(&self, store: &mut Store, further: &[Step], halt: &Interrupt) -> anyhow::Result<()> {
+        let free = if self.args.extent == Extent::Counts { 0.0 } else { store.seconds() };
+        let tell = |Told { entry, stage, .. }: Told<'_>| {
+            if let Stage::Ended(result) = stage
+                && !result.is_empty()
+            {
+                progress!("{}: {result}", entry.found.name);
+            }
+        };
+        loop {
+            let left = self.args.budget.map(|budget| budget.as_secs_f64() + free - store.seconds());
+            let plan = Plan::of_triage(store, left, further);
+            match advance(store, self.session, &plan, &tell, halt).map_err(|error| super::fuzz::cause(error.into()))? {
+                // If the program is killed now, this is what it leaves.
+                Some(Step::Locate) => drop(self.write(store, Some(Stopped::Interrupted), 0)?),
+                Some(_) => {}
+                None => return Ok(()),
+            }
+        }
+    }
+
+    fn write(&self, store: &mut Store, stopped: Option<Stopped>, taken_over: usize) -> anyhow::Result<List> {
+        if let Some(run) = self.run {
+            views::write_run(store, &mut open_defects(run.root())?, true)?;
+        }
+        let mut list = List::of(store, stopped);
+        list.triage.taken_over = taken_over.min(list.triage.confirmed());
+        views::write_triage(store, &list, &self.args.out)?;
+        for defect in &list.triage.defects {
+            if let Some(growth) = defect.growth.as_ref().and_then(Known::now) {
+                report::write_growth(growth, &self.args.out.join(format!("{CLUSTERS}/{:03}", defect.number)))?;
+            }
+        }
+        Ok(list)
+    }
+}
+
+#[cfg(test)]
+mod tests;

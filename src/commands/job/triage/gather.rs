@@ -1,0 +1,179 @@
+//! What a triage begins with: a store of its inputs, with all that runs and an earlier triage found out about them.
+
+use std::collections::HashMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, bail, ensure};
+
+use super::TriageRequest;
+use crate::commands::job::input::{parsed, read as read_text, with_query};
+use crate::commands::job::instances::{holds_defects, instances_of};
+use crate::commands::job::known::add_known;
+use crate::commands::job::patterns::known_at;
+use crate::commands::job::place::{is_same, is_within};
+use crate::commands::job::recorded::recorded;
+use crate::defects::known::{self, Pattern};
+use crate::defects::store::views::{CLUSTERS, JSON, LIST};
+use crate::defects::store::{Dismissal, Examine, Fact, Found, Session, Setting, Store, Stored, import};
+use crate::smt::smtlib::canonical::canonical_hash;
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::SolverSpec;
+use crate::support::duration::format_duration;
+use crate::support::stderr::say;
+use crate::support::storage::{names, rendered, version};
+
+/// Refuses limits that would confirm nothing, and a folder for the result that has something else in it.
+pub(super) fn check(args: &TriageRequest) -> anyhow::Result<()> {
+    if let Some(confirm) = args.confirm_limit.filter(|&confirm| confirm < args.limit) {
+        let limit = format_duration(args.limit);
+        bail!("--confirm-limit {} is below --limit {limit}, and so would confirm nothing", format_duration(confirm));
+    }
+    let out = &args.out;
+    version::check(out)?;
+    for input in &args.inputs {
+        // A run directory may well have its triage in it: only its defects and candidates are read.
+        let clash = if holds_defects(input) { is_same(out, input) } else { is_within(out, input) };
+        ensure!(
+            !clash,
+            "--out {} is in {}, whose scripts are to be triaged: choose a folder elsewhere",
+            out.display(),
+            input.display()
+        );
+    }
+    // A triage that was killed at its start leaves only these.
+    let is_ours = |name: &std::ffi::OsStr| {
+        version::is_own(name) || name == names::LOCK || name.to_string_lossy().starts_with(names::STORE)
+    };
+    let is_empty =
+        own_run(args).is_some() || fs::read_dir(out).into_iter().flatten().flatten().all(|it| is_ours(&it.file_name()));
+    ensure!(
+        is_empty || [JSON, names::STORE, "reduced"].iter().any(|name| out.join(name).exists()),
+        "{} is not empty and does not hold a triage: choose a new folder for --out",
+        out.display()
+    );
+    Ok(())
+}
+
+/// The runs among the inputs that had the same target and reference, and a limit that is no shorter.
+pub(super) fn runs_of_these_solvers(args: &TriageRequest) -> Vec<PathBuf> {
+    let same = |named: &str, spec: &SolverSpec| SolverSpec::parse(named).is_ok_and(|named| named == *spec);
+    let is_of_these_solvers = |root: &&PathBuf| {
+        recorded(root).is_ok_and(|(config, _)| {
+            same(&config.target, &args.target) && same(&config.reference, &args.reference) && config.limit >= args.limit
+        })
+    };
+    args.inputs.iter().filter(is_of_these_solvers).cloned().collect()
+}
+
+/// The run whose own store this triage advances: its only input, if the result goes into that run and nothing else differs.
+pub(super) fn own_run(args: &TriageRequest) -> Option<PathBuf> {
+    let run = runs_of_these_solvers(args).pop().filter(|_| args.inputs.len() == 1 && args.known.is_empty())?;
+    let (config, _) = recorded(&run).ok()?;
+    let has_limits = config.limit == args.limit && args.confirm_limit == Some(config.confirm.limit);
+    (has_limits && args.out.ends_with(names::TRIAGE) && is_same(&args.out.with_file_name("."), &run)).then_some(run)
+}
+
+/// The patterns of `--known`, and those that every input got from `fuzz --known`. What only one run was told may be the defects
+/// of another input.
+pub(super) fn known_patterns(args: &TriageRequest) -> anyhow::Result<Vec<Pattern>> {
+    let mut patterns = Vec::new();
+    for path in &args.known {
+        patterns.extend(known_at(path)?.patterns);
+    }
+    let told = runs_of_these_solvers(args).into_iter().map(|run| Ok(recorded(&run)?.0.known));
+    let told: Vec<Vec<String>> = told.collect::<anyhow::Result<_>>()?;
+    let is_shared = |text: &&String| told.len() == args.inputs.len() && told.iter().all(|each| each.contains(text));
+    for text in told.first().into_iter().flatten().filter(is_shared) {
+        patterns.extend(known::read(text, names::CONFIG).context("a known pattern of the run cannot be read")?);
+    }
+    Ok(patterns)
+}
+
+/// The inputs, each with why it is dismissed at once. One that cannot be read keeps none of the others from being examined.
+pub(super) fn inputs(args: &TriageRequest) -> anyhow::Result<Vec<(Found, Option<Dismissal>)>> {
+    let (mut inputs, mut first) = (Vec::new(), HashMap::<u128, String>::new());
+    for instance in instances_of(&args.inputs, true)? {
+        let found = Found { name: instance.name, path: instance.path.display().to_string(), ..Found::default() };
+        inputs.push(
+            match read_text(&instance.path)
+                .and_then(|text| Ok((with_query(&instance.path, parsed(&instance.path, &text)?)?, text)))
+            {
+                Ok((script, text)) => {
+                    let same = first.get(&canonical_hash(&script)).cloned().map(Dismissal::SameAs);
+                    first.entry(canonical_hash(&script)).or_insert_with(|| found.name.clone());
+                    (Found { text, script: Stored(script), ..found }, same)
+                }
+                Err(error) => (found, Some(Dismissal::Unfit(format!("{error:#}")))),
+            },
+        );
+    }
+    if first.is_empty() {
+        let named: Vec<String> = args.inputs.iter().map(|input| input.display().to_string()).collect();
+        let why =
+            if let Some((_, Some(Dismissal::Unfit(why)))) = inputs.first() { why } else { "found no .smt2 files" };
+        bail!("there are no scripts to triage in {}: {why}", named.join(", "));
+    }
+    Ok(inputs)
+}
+
+/// The store in the result's folder if it is of the same request; else a new one, which takes over what still holds.
+pub(super) fn store(
+    args: &TriageRequest,
+    inputs: Vec<(Found, Option<Dismissal>)>,
+    (session, known): (&Session, &[Pattern]),
+    interrupt: &Interrupt,
+) -> anyhow::Result<Store> {
+    let mut runs = Vec::new();
+    for root in runs_of_these_solvers(args) {
+        let run = import::of_run(&root, &Setting::of_run(&recorded(&root)?.0))?;
+        runs.push((root.join(names::DEFECTS), run));
+    }
+    let mut store = Store::new(&args.out, session.setting());
+    args.known.iter().try_for_each(|path| add_known(&mut store, path))?;
+    if let ([(_, run)], 1) = (&runs[..], args.inputs.len()) {
+        import::known_to(&mut store, run);
+    }
+    runs.retain(|(_, run)| session.has_made(run, interrupt));
+    for (mut found, dismissal) in inputs {
+        found.confirmed_by_run = runs.iter().any(|(defects, _)| PathBuf::from(&found.path).starts_with(defects));
+        let id = store.add(found);
+        if let Some(why) = dismissal {
+            store.note(id, Fact::Dismissed(why));
+        }
+    }
+    let earlier = Store::read(&args.out)?;
+    let confirmed = earlier.as_ref().map_or(0, |earlier| earlier.defects().count());
+    match earlier {
+        Some(earlier) if !session.has_made(&earlier, interrupt) => {}
+        Some(earlier) if earlier.has_request_of(&store) => return Ok(earlier),
+        Some(earlier) => import::adopt(&mut store, &earlier, known),
+        None => {
+            let mut earlier = store.clone();
+            import::from_list(&mut earlier, &args.out);
+            earlier.group();
+            // The list in a run is a view of the run's store, which has more.
+            let is_view = args.out.with_file_name(names::STORE).is_file();
+            if !is_view && session.has_made(&earlier, interrupt) {
+                store = earlier;
+            }
+        }
+    }
+    for (_, run) in &runs {
+        import::adopt(&mut store, run, known);
+    }
+    store.group();
+    if store.defects().count() < confirmed {
+        set_aside(&args.out)?;
+    }
+    Ok(store)
+}
+
+/// Keeps an earlier triage whose folder is needed.
+pub(super) fn set_aside(out: &Path) -> anyhow::Result<()> {
+    // The store goes last, so that a move which is killed is made again.
+    let kept = rendered::set_aside(&out.canonicalize()?, &[CLUSTERS, LIST, JSON, names::STORE])
+        .context("the earlier triage cannot be moved aside: choose a new --out")?;
+    say!("{} had a triage with other inputs, options or builds, which is now in {}", out.display(), kept.display());
+    Ok(())
+}

@@ -1,0 +1,54 @@
+//! Finds the solvers of a triage.
+
+use super::TriageRequest;
+use super::gather::runs_of_these_solvers;
+use crate::commands::job::solvers::{further_references, provers, verifiers};
+use crate::defects::explain::explainer::{Explainer, Limits, Observed};
+use crate::defects::known::Pattern;
+use crate::defects::oracle::performance::ConfirmSettings;
+use crate::defects::store::{Session, Solvers};
+use crate::fuzzing::record::read_screening;
+use crate::solvers::solver::fragments::{LOGIC, shared_fragment};
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::SolverSpec;
+use crate::solvers::solver::provision::{Cache, ProvisionError, find, find_working, known_profiles};
+
+/// The confirm limit by default, as a multiple of the limit.
+const CONFIRM_FACTOR: u32 = 4;
+
+pub(super) fn session(args: &TriageRequest, known: Vec<Pattern>, interrupt: &Interrupt) -> anyhow::Result<Session> {
+    let cache = Cache::locate()?;
+    let profiles = known_profiles(args.profiles.as_deref(), &cache)?;
+    let working = |spec: &SolverSpec| match find_working(spec, &profiles, &cache, interrupt) {
+        // The list is written after an interrupt, too.
+        Err(ProvisionError::Interrupted | ProvisionError::InterruptedProbe) => find(spec, &profiles, &cache),
+        found => found,
+    };
+    let (target, reference) = (working(&args.target)?, working(&args.reference)?);
+    // The candidates of a run may be quick for one of its further references alone.
+    let mut names = Vec::new();
+    for run in runs_of_these_solvers(args) {
+        let mut of_run = read_screening(&run)?.further_references;
+        of_run.retain(|name| !names.contains(name));
+        names.extend(of_run);
+    }
+    let solvers = Solvers {
+        further: further_references(&names, |name| Ok(working(&SolverSpec::parse(name)?)?))?,
+        fragment: shared_fragment(&target, &reference, LOGIC)?,
+        verifiers: verifiers(&profiles, &cache, [&target, &reference]),
+        target,
+        reference,
+    };
+    let limits = ConfirmSettings::new(args.confirm_limit.unwrap_or(args.limit * CONFIRM_FACTOR), args.limit);
+    let mut session = Session::new(solvers, limits, known, args.jobs.get())?;
+    session.also = provers(&args.also, &profiles, interrupt)?;
+    if !args.no_explain {
+        let observed = Observed { cpu: args.limit, soft: 0 };
+        let scaled = Limits { each: session.short_limit(), all: args.limit };
+        match Explainer::open(session.target.solver(), None, (observed, scaled), &profiles, &cache, interrupt) {
+            Err(_) if interrupt.is_set() => {}
+            explainer => session.explainer = Some(explainer?),
+        }
+    }
+    Ok(session)
+}

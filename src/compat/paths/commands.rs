@@ -1,0 +1,15 @@
+//! The released paths of `commands`.
+
+pub use crate::commands::{args, cmd, job};
+
+/// What a user sees while work goes on.
+pub mod console {
+    pub use crate::commands::console::*;
+    pub use crate::support::stderr::{explain_panics, set_quiet, tell};
+}
+
+/// Exit codes.
+pub mod exit {
+    pub use crate::commands::exit::*;
+    pub use crate::support::failure::{AlreadyReported, ChildFailed, NotWritten, SolverUnusable, message};
+}

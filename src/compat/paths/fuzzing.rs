@@ -1,0 +1,18 @@
+//! The released paths of `fuzzing`.
+
+pub use crate::fuzzing::{campaign, search, status};
+
+/// Everything that decides a run.
+pub mod config {
+    pub use crate::fuzzing::config::*;
+    pub use crate::support::duration::{self, DurationError, format_duration, parse_duration};
+}
+
+/// The run directory.
+pub mod record {
+    pub use crate::fuzzing::record::*;
+    pub use crate::support::storage::{
+        RecordError, Row, RunDirectory, Table, can_write, internal_errors, names, read_json, read_last_row, read_rows,
+        write_atomically,
+    };
+}

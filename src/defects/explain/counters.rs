@@ -1,0 +1,78 @@
+//! The solver's own statistics at two time limits: the counters that grow show what it repeats.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::defects::oracle::OracleError;
+use crate::defects::reduce::property::Meter;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::process::{Interrupt, Limits};
+#[doc(hidden)]
+pub use crate::solvers::solver::statistics::statistics;
+
+/// The two limits, in milliseconds.
+pub(super) const LIMITS: [u64; 2] = [50, 200];
+/// CPU time after which a solver that ignores its own limit is stopped.
+const PATIENCE: Duration = Duration::from_secs(1);
+const MOST_LISTED: usize = 12;
+/// Parts of the names of counters that grow whatever is slow.
+const GENERIC: [&str; 6] = ["alloc", "rlimit", "resource::", "memory", "::ee::", "cvc5::"];
+
+/// A counter and its values at the two limits.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Counter {
+    pub(crate) name: String,
+    pub(crate) values: [u64; 2],
+}
+
+/// The counters that grow most on a script in the solver's dialect; none if it prints no statistics.
+pub(super) fn growing(
+    (solver, text): (&Solver, &str),
+    meter: &Meter,
+    interrupt: &Interrupt,
+) -> Result<Vec<Counter>, OracleError> {
+    let option = match solver.profile.family() {
+        family if family.starts_with("z3") => "timeout",
+        family if family.starts_with("cvc") => "tlimit-per",
+        _ => return Ok(Vec::new()),
+    };
+    let body = text.trim_end().trim_end_matches("(exit)");
+    let at = |limit: u64| {
+        let text = format!("(set-option :{option} {limit})\n{body}\n(get-info :all-statistics)\n");
+        let (answer, run) = solver.solve(&text, &Limits::cpu(PATIENCE.as_secs_f64()), interrupt)?;
+        meter.charge(run.cpu_seconds);
+        if answer == Answer::Interrupted { Err(OracleError::Interrupted) } else { Ok(statistics(&run.stdout_text())) }
+    };
+    let early = at(LIMITS[0])?;
+    Ok(if early.is_empty() { Vec::new() } else { grown(&early, at(LIMITS[1])?) })
+}
+
+fn grown(early: &BTreeMap<String, u64>, late: BTreeMap<String, u64>) -> Vec<Counter> {
+    let counter = |(name, value)| Counter { values: [early.get(&name).copied().unwrap_or(0), value], name };
+    let mut counters: Vec<Counter> = late.into_iter().map(counter).collect();
+    counters.retain(|Counter { name, values: [early, late] }| {
+        *late > early.saturating_add(early / 4).saturating_add(2) && !GENERIC.iter().any(|word| name.contains(word))
+    });
+    // Maintainers diagnose by the counters of a theory, which are smaller than those of the SAT solver.
+    let is_of_theory = |name: &str| name.contains("inferences") || name.starts_with("seq-") || name.starts_with("str-");
+    counters.sort_by_key(|it| std::cmp::Reverse((is_of_theory(&it.name), it.values[1] - it.values[0])));
+    counters.truncate(MOST_LISTED);
+    counters
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn counters_of_both_formats_are_read_and_those_of_a_theory_come_first() {
+        let early = statistics("unknown\n(:conflicts 10\n :fixed 5 :num-allocs 1 :time 0.05)");
+        let late = r#"(:conflicts 90 :fixed 6 :num-allocs 99) (("sat::decisions" 7) ("s::inferencesLemma" { A: 1, SPLIT: 30 }))"#;
+        let listed: Vec<_> = grown(&early, statistics(late)).into_iter().map(|it| (it.name, it.values)).collect();
+        let expected = [("s::inferencesLemma SPLIT", [0, 30]), ("conflicts", [10, 90]), ("sat::decisions", [0, 7])];
+        assert_eq!(listed, expected.map(|(name, values)| (name.to_owned(), values)));
+    }
+}

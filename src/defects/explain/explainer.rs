@@ -1,0 +1,161 @@
+//! The instrumented build of a target, and the limits of the runs that explain a script.
+
+use std::time::Duration;
+
+use anyhow::Context;
+
+use super::{Growth, Scaling, WhereTime, hot};
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::prover::{InstalledProver, Prover};
+use crate::smt::smtlib::script::Script;
+use crate::solvers::coverage::FunctionTable;
+use crate::solvers::evaluate::{EvaluateError, Fusion, Instrumented, Observe};
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::{ProfileError, Profiles, SolverSpec, Source};
+use crate::solvers::solver::provision::{Cache, ProvisionError, find};
+
+/// CPU time of the runs on scaled copies.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Limits {
+    /// Of each run.
+    pub(crate) each: Duration,
+    /// Of all together.
+    pub(crate) all: Duration,
+}
+
+/// What ends a run that counts lines.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Observed {
+    /// CPU time.
+    pub(crate) cpu: Duration,
+    /// The target's own, repeatable limit, in its own units; 0 for none.
+    pub(crate) soft: u64,
+}
+
+/// The instrumented target with the names of its functions, or why there is none, and what explaining may take.
+pub(crate) struct Explainer {
+    counting: Result<(Observe, FunctionTable), String>,
+    /// CPU time of the runs on scaled copies.
+    scaled: Limits,
+}
+
+impl Explainer {
+    /// Opens the instrumented build that is `named`, which must be there, or that of the target, if it is there.
+    /// `observed` ends the runs that count.
+    ///
+    /// # Errors
+    /// When the build that is named is missing, or one that is there is damaged.
+    pub(crate) fn open(
+        target: &Solver,
+        named: Option<&SolverSpec>,
+        (observed, scaled): (Observed, Limits),
+        profiles: &Profiles,
+        cache: &Cache,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<Self> {
+        let counting = match instrumented(target, named, profiles, cache)? {
+            Ok(solver) => Ok(counting(solver, observed, cache, interrupt)?),
+            Err(reason) => Err(reason),
+        };
+        Ok(Explainer { counting, scaled })
+    }
+
+    /// Whether there is an instrumented build.
+    pub(crate) fn counts(&self) -> bool {
+        self.counting.is_ok()
+    }
+
+    /// Counts, and ranks what grew against `fast`, a relative that the target answers.
+    ///
+    /// # Errors
+    /// When a run cannot be had, or the user interrupted.
+    pub(crate) fn where_time_goes(
+        &self,
+        slow: &Script,
+        fast: Option<&Script>,
+        interrupt: &Interrupt,
+    ) -> Result<WhereTime, EvaluateError> {
+        let (observe, table) = match &self.counting {
+            Ok(counting) => (&counting.0, &counting.1),
+            Err(reason) => return Ok(WhereTime::NotCounted { reason: reason.clone() }),
+        };
+        let label = observe.instrumented.as_ref().map(|it| it.solver.label()).unwrap_or_default();
+        Ok(match hot(observe, table, slow, fast, interrupt)? {
+            Some(hot) => WhereTime::Counted(hot),
+            None => WhereTime::NotCounted {
+                reason: format!(
+                    "{label} produced no counts: the script cannot be written in its dialect, or it ended before \
+                     writing them."
+                ),
+            },
+        })
+    }
+
+    /// Runs scaled copies on target and reference.
+    ///
+    /// # Errors
+    /// When a solver cannot be run, or the user interrupted.
+    pub(crate) fn growth(
+        &self,
+        script: &Script,
+        (target, reference): (&InstalledProver, &dyn Prover),
+        pool: &rayon::ThreadPool,
+        interrupt: &Interrupt,
+    ) -> Result<Growth, OracleError> {
+        let Limits { each: limit, all: budget } = self.scaled;
+        Scaling { target, reference, limit, budget, pool }.measure(script, interrupt)
+    }
+}
+
+/// The instrumented target, or why there is none. One that was asked for must be there.
+fn instrumented(
+    target: &Solver,
+    named: Option<&SolverSpec>,
+    profiles: &Profiles,
+    cache: &Cache,
+) -> anyhow::Result<Result<Solver, String>> {
+    if let Some(spec) = named {
+        return Ok(Ok(find(spec, profiles, cache)?));
+    }
+    let twin = target.instrumented_twin();
+    Ok(match find(&twin, profiles, cache) {
+        Ok(solver) => Ok(solver),
+        Err(ProvisionError::NotInstalled { .. }) => Err(format!(
+            "No instrumented build of {} is installed, so nothing was counted. `mulstringfuzz setup {twin}` makes one.",
+            target.label()
+        )),
+        Err(ProvisionError::Profile(ProfileError::UnknownSolver { .. })) => {
+            Err(format!("There is no instrumented build of {}, so nothing was counted.", target.label()))
+        }
+        Err(_) if matches!(target.profile.source, Source::Path { .. }) && twin.name.contains('/') => {
+            Err("Exact line counts need an instrumented build: `gcov-tools/README.md` says how to make one.".to_owned())
+        }
+        Err(error) => Err(format!(
+            "The instrumented build of {} cannot be used, so nothing was counted ({error}). Name one with `--instrumented`; \
+             `gcov-tools/README.md` says how to make one of any solver that GCC 12 to 15 compiles.",
+            target.label()
+        )),
+    })
+}
+
+/// What counts lines, and the names of the functions that they are in.
+fn counting(
+    solver: Solver,
+    observed: Observed,
+    cache: &Cache,
+    interrupt: &Interrupt,
+) -> anyhow::Result<(Observe, FunctionTable)> {
+    let notes = solver.notes().unwrap_or_default();
+    let instrumented = Instrumented::open(solver, &cache.folder().join("coverage"), interrupt)?;
+    let table = FunctionTable::read(&notes, &instrumented.map).context("cannot read the functions of the target")?;
+    let observe = Observe {
+        instrumented: Some(instrumented),
+        trace: None,
+        fusion: Fusion::default(),
+        limit: observed.cpu,
+        soft_limit: Some(observed.soft).filter(|&limit| limit > 0),
+        max_trace_lines: None,
+    };
+    Ok((observe, table))
+}

@@ -1,0 +1,180 @@
+//! Where a solver is stuck, without an instrumented build: its sampled stacks and the counters that grow.
+
+use std::fmt::{self, Write};
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::counters::{self, Counter};
+use super::sampler::Sampler;
+use super::stacks::Stacks;
+use crate::defects::oracle::OracleError;
+use crate::defects::reduce::property::Meter;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::written::text_for;
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::process::Interrupt;
+use crate::support::markdown::{cell, code, plain, plain_cell};
+
+/// The flame graph, beside a report.
+pub(crate) const FLAME_GRAPH: &str = "flamegraph.svg";
+/// The innermost functions of the hot path that a report lists.
+const MOST_LISTED: usize = 10;
+/// With fewer samples the solver has hardly started, and loops nowhere.
+const LEAST_SAMPLES: u64 = 40;
+
+/// Where the target is stuck on one script.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Location {
+    target: String,
+    /// Or why there are none.
+    stacks: Result<Stacks, String>,
+    /// The reference and its stacks, if it is another version of the target.
+    reference: Option<(String, Stacks)>,
+    counters: Vec<Counter>,
+    /// Terms that show a missing rewrite, each with what the target and the reference simplify it to.
+    #[serde(default)]
+    pub(crate) rewrites: Vec<[String; 3]>,
+}
+
+/// Whether two solvers are versions or builds of one program.
+pub(crate) fn are_versions(one: &Solver, other: &Solver) -> bool {
+    one.profile.family() == other.profile.family()
+}
+
+impl Location {
+    /// Samples the target for `limit` of CPU time, and reads its counters.
+    pub(crate) fn of(
+        script: &Script,
+        (target, reference): (&Solver, &Solver),
+        (sampler, limit): (&Sampler, Duration),
+        meter: &Meter,
+        interrupt: &Interrupt,
+    ) -> Result<Self, OracleError> {
+        let text = |solver| text_for(script, solver).unwrap_or_default();
+        let sample = |solver| sampler.sample((solver, &text(solver)), limit, meter, interrupt);
+        let beside = are_versions(target, reference).then(|| sample(reference)).transpose()?.and_then(Result::ok);
+        Ok(Location {
+            target: target.label(),
+            stacks: sample(target)?,
+            reference: beside.map(|stacks| (reference.label(), stacks)),
+            counters: counters::growing((target, &text(target)), meter, interrupt)?,
+            rewrites: Vec::new(),
+        })
+    }
+
+    pub(crate) fn function(&self) -> Option<&str> {
+        self.stacks.as_ref().ok().filter(|stacks| stacks.samples() >= LEAST_SAMPLES)?.looping_function()
+    }
+
+    pub(crate) fn flame_graph(&self) -> Option<String> {
+        self.stacks.as_ref().ok()?.flame_graph(&self.target)
+    }
+
+    fn listed(&self) -> Vec<(&str, f64)> {
+        self.stacks.iter().flat_map(Stacks::hot_path).rev().take(MOST_LISTED).collect()
+    }
+
+    /// What `--json` and `report.json` say of it.
+    pub(crate) fn json(&self) -> serde_json::Value {
+        let function = |(name, share): (&str, f64)| {
+            let beside = self.reference.as_ref().map(|(_, stacks)| stacks.share(name));
+            serde_json::json!({ "name": name, "share": share, "reference_share": beside })
+        };
+        serde_json::json!({
+            "function": self.function(),
+            "functions": self.listed().into_iter().map(function).collect::<Vec<_>>(),
+            "not_sampled": self.stacks.as_ref().err(),
+            "counters": self.counters,
+        })
+    }
+
+    /// The section of a report. `has_graph` says whether the flame graph lies beside it.
+    pub(crate) fn markdown(&self, has_graph: bool) -> String {
+        let mut out = String::from("## Where the solver is stuck\n\n");
+        // A string cannot fail to be written to.
+        let _ = self.write_stacks(&mut out, has_graph).and_then(|()| self.write_counters(&mut out));
+        out
+    }
+
+    fn write_stacks(&self, out: &mut String, has_graph: bool) -> fmt::Result {
+        let (stacks, samples) = match &self.stacks {
+            Ok(stacks) => (stacks, stacks.samples()),
+            Err(why) => return writeln!(out, "{} gives no stacks: {why}.", plain(&self.target)),
+        };
+        if let Some(function) = self.function() {
+            writeln!(
+                out,
+                "It loops in {} ({:.0} % of the samples). The fix may be elsewhere.\n",
+                code(function),
+                100.0 * stacks.share(function)
+            )?;
+        }
+        writeln!(
+            out,
+            "The hot path of {samples} stacks, sampled every millisecond. Each function runs inside the one below it.\n"
+        )?;
+        match &self.reference {
+            Some((name, _)) => {
+                writeln!(out, "| function | share | ms | ms, {} |\n| --- | ---: | ---: | ---: |", plain_cell(name))?;
+            }
+            None => writeln!(out, "| function | share | ms |\n| --- | ---: | ---: |")?,
+        }
+        for (name, share) in self.listed() {
+            write!(out, "| {} | {:.0} % | {:.0} |", code(&cell(name)), 100.0 * share, share * samples as f64)?;
+            if let Some((_, stacks)) = &self.reference {
+                write!(out, " {:.0} |", stacks.share(name) * stacks.samples() as f64)?;
+            }
+            writeln!(out)?;
+        }
+        if has_graph { writeln!(out, "\nThe [flame graph]({FLAME_GRAPH}) has all stacks.") } else { Ok(()) }
+    }
+
+    fn write_counters(&self, out: &mut String) -> fmt::Result {
+        if self.counters.is_empty() {
+            return writeln!(out, "\nThe solver printed no counter that grows.");
+        }
+        let [early, late] = counters::LIMITS;
+        writeln!(out, "\n| counter that grows | after {early} ms | after {late} ms |\n| --- | ---: | ---: |")?;
+        let row = |Counter { name, values: [early, late] }: &Counter| {
+            writeln!(out, "| {} | {early} | {late} |", code(&cell(name)))
+        };
+        self.counters.iter().try_for_each(row)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::stacks::tests::stacks;
+    use super::*;
+
+    #[test]
+    fn a_report_names_the_innermost_function_first_beside_the_reference() {
+        let location = Location {
+            target: "new".into(),
+            stacks: Ok(stacks(&[("main;split", 30), ("main", 10)])),
+            reference: Some(("old".into(), stacks(&[("main", 4)]))),
+            counters: vec![Counter { name: "splits".into(), values: [3, 40] }],
+            rewrites: Vec::new(),
+        };
+        assert_eq!(location.function(), Some("split"));
+        insta::assert_snapshot!(location.markdown(true), @r"
+        ## Where the solver is stuck
+
+        It loops in `split` (75 % of the samples). The fix may be elsewhere.
+
+        The hot path of 40 stacks, sampled every millisecond. Each function runs inside the one below it.
+
+        | function | share | ms | ms, old |
+        | --- | ---: | ---: | ---: |
+        | `split` | 75 % | 30 | 0 |
+        | `main` | 100 % | 40 | 4 |
+
+        The [flame graph](flamegraph.svg) has all stacks.
+
+        | counter that grows | after 50 ms | after 200 ms |
+        | --- | ---: | ---: |
+        | `splits` | 3 | 40 |
+        ");
+    }
+}

@@ -1,0 +1,135 @@
+//! Runs an unchanged solver with `launchers/stack_sampler.c`, and names the frames by the symbol tables of its files.
+
+use std::collections::HashMap;
+use std::fs::{self, File};
+use std::io::{self, Read, Seek, Write};
+use std::os::fd::RawFd;
+use std::path::Path;
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+use nix::fcntl::{FcntlArg, OFlag, fcntl};
+use nix::sys::memfd::{MFdFlags, memfd_create};
+use object::{Object, ObjectSymbol, SymbolKind};
+
+use super::names::readable;
+use super::stacks::Stacks;
+use crate::defects::oracle::OracleError;
+use crate::defects::reduce::property::Meter;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::{RunOptions, Solver};
+use crate::solvers::solver::process::{Interrupt, Limits};
+
+const LIBRARY: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/stack_sampler.so"));
+/// The numbers under which the solver finds the file of samples and the library.
+const SAMPLES_DESCRIPTOR: RawFd = 197;
+const LIBRARY_DESCRIPTOR: RawFd = 199;
+const MOST_BYTES: u64 = 64 << 20;
+
+/// Samples stacks. It reads the symbols of each file once.
+#[derive(Debug, Default)]
+pub(crate) struct Sampler {
+    files: Mutex<HashMap<String, Functions>>,
+}
+
+impl Sampler {
+    /// The stacks of a new process of `solver` on a script in its dialect. `Err` inside says why there are none.
+    pub(crate) fn sample(
+        &self,
+        (solver, text): (&Solver, &str),
+        limit: Duration,
+        meter: &Meter,
+        interrupt: &Interrupt,
+    ) -> Result<Result<Stacks, String>, OracleError> {
+        let (mut samples, options) = match preloading() {
+            Ok(prepared) => prepared,
+            Err(error) => return Ok(Err(format!("the sampler cannot be loaded: {error}"))),
+        };
+        let (answer, run) = solver.solve_with(text, &Limits::cpu(limit.as_secs_f64()), interrupt, options)?;
+        meter.charge(run.cpu_seconds);
+        if answer == Answer::Interrupted {
+            return Err(OracleError::Interrupted);
+        }
+        let mut bytes = Vec::new();
+        let read = samples.rewind().and_then(|()| samples.take(MOST_BYTES).read_to_end(&mut bytes));
+        Ok(read.map_err(|error| error.to_string()).and_then(|_| self.named(&String::from_utf8_lossy(&bytes))))
+    }
+
+    fn named(&self, samples: &str) -> Result<Stacks, String> {
+        let mut files = self.files.lock().unwrap_or_else(PoisonError::into_inner);
+        let (mut stacks, mut frames, mut named) = (Stacks::default(), 0, 0);
+        for stack in sampled_frames(samples) {
+            let mut names = Vec::new();
+            for (path, address) in stack {
+                let file = Path::new(path).file_name().unwrap_or_default().to_string_lossy();
+                // The time in these belongs to their callers.
+                if ["libc.so", "libc-", "libstdc++", "ld-linux"].iter().any(|system| file.starts_with(system)) {
+                    continue;
+                }
+                frames += 1;
+                let functions = files.entry(path.to_owned()).or_insert_with(|| Functions::of(path).unwrap_or_default());
+                names.extend(functions.at(address).inspect(|_| named += 1));
+            }
+            stacks.add(&names);
+        }
+        match () {
+            () if !samples.lines().any(|line| line.starts_with("F ")) => {
+                Err("it is linked statically, so the sampler cannot be loaded into it".to_owned())
+            }
+            () if frames == 0 => Err("its main thread did too little work for a sample".to_owned()),
+            () if 2 * named < frames => {
+                Err("its binary is stripped; a build with symbols names its functions".to_owned())
+            }
+            () => Ok(stacks),
+        }
+    }
+}
+
+/// The stacks in the sampler's output: the file and address of each frame, the outermost first.
+#[doc(hidden)]
+pub fn sampled_frames(samples: &str) -> impl Iterator<Item = Vec<(&str, u64)>> {
+    let mut paths = HashMap::new();
+    samples.lines().filter_map(move |line| {
+        paths.extend(line.strip_prefix("F ").and_then(|rest| rest.split_once(' ')));
+        let frames = line.strip_prefix("S ")?.rsplit(' ').filter_map(|frame| frame.split_once(':'));
+        Some(frames.filter_map(|(file, at)| Some((*paths.get(file)?, u64::from_str_radix(at, 16).ok()?))).collect())
+    })
+}
+
+/// The file that receives the samples, and the options that load the sampler.
+fn preloading() -> io::Result<(File, RunOptions)> {
+    let samples = File::from(memfd_create("samples", MFdFlags::MFD_CLOEXEC)?);
+    fcntl(&samples, FcntlArg::F_SETFL(OFlag::O_APPEND))?;
+    let mut library = File::from(memfd_create("stack_sampler.so", MFdFlags::MFD_CLOEXEC)?);
+    library.write_all(LIBRARY)?;
+    let inherited = vec![(SAMPLES_DESCRIPTOR, samples.try_clone()?.into()), (LIBRARY_DESCRIPTOR, library.into())];
+    let environment = vec![("LD_PRELOAD".into(), format!("/proc/self/fd/{LIBRARY_DESCRIPTOR}").into())];
+    Ok((samples, RunOptions { inherited, environment, ..RunOptions::default() }))
+}
+
+/// The functions of one file: address, size and linker name, by address.
+#[derive(Debug, Default)]
+struct Functions {
+    symbols: Vec<(u64, u64, String)>,
+    demangled: HashMap<usize, String>,
+}
+
+impl Functions {
+    fn of(path: &str) -> Option<Self> {
+        let bytes = Path::new(path).is_file().then(|| fs::read(path))?.ok()?;
+        let file = object::File::parse(&*bytes).ok()?;
+        let code = file.symbols().chain(file.dynamic_symbols()).filter(|it| it.kind() == SymbolKind::Text);
+        let mut symbols: Vec<_> =
+            code.filter_map(|it| Some((it.address(), it.size(), it.name().ok()?.to_owned()))).collect();
+        symbols.sort_unstable();
+        Some(Functions { symbols, demangled: HashMap::new() })
+    }
+
+    fn at(&mut self, address: u64) -> Option<String> {
+        let index = self.symbols.partition_point(|(start, ..)| *start <= address).checked_sub(1)?;
+        let (start, size, name) = &self.symbols[index];
+        // The compiler's copies and parts of a function, such as `f.cold`, count as the function.
+        let demangle = || readable(name.split('.').next().unwrap_or(name));
+        (address - start < *size).then(|| self.demangled.entry(index).or_insert_with(demangle).clone())
+    }
+}

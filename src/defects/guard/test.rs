@@ -1,0 +1,119 @@
+//! One regression test, and what a solver makes of it.
+
+use std::path::PathBuf;
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::model::has_option_of_meaning;
+use crate::defects::oracle::model_search::ModelSearch;
+use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::oracle::queries::{alone, to_query};
+use crate::defects::oracle::testimony::Testimony;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::runtime::ran_out;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::SolverSpec;
+
+/// Options whose work is done for every script that needs it.
+const IMPLIED: [&str; 4] = ["--incremental", "-i", "--arrays-exp", "--check-models"];
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Test {
+    pub(crate) name: String,
+    pub(crate) file: PathBuf,
+    pub(crate) script: Script,
+    /// The right answer to each query, where it is known.
+    pub(crate) expected: Vec<Option<Answer>>,
+    /// The solver options for which the script states those answers.
+    pub(crate) options: Vec<String>,
+    pub(crate) limit: Duration,
+    /// Whether the model of a `sat` is part of the test.
+    pub(crate) checks_model: bool,
+    /// The solver that the defect was found in.
+    pub(crate) found_in: Option<SolverSpec>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Outcome {
+    Pass,
+    Fail,
+    /// The run says nothing about the defect: the solver refused the script, or was killed or starved.
+    Error,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Tested {
+    pub(crate) outcome: Outcome,
+    pub(crate) detail: String,
+    /// CPU seconds.
+    pub(crate) seconds: f64,
+}
+
+impl Test {
+    pub(crate) fn run(&self, solver: &dyn Prover, interrupt: &Interrupt) -> Result<Tested, OracleError> {
+        let Test { script, limit, .. } = self;
+        let is_had =
+            |option: &str| IMPLIED.contains(&option) || solver.name().split_whitespace().any(|it| it == option);
+        if let Some(option) = self.options.iter().find(|it| !is_had(it)) {
+            let detail = format!("its COMMAND-LINE has {option}: add that to the solver's options");
+            return Ok(Tested { outcome: Outcome::Error, detail, seconds: 0.0 });
+        }
+        let question = Question { script, seed: None, limit: *limit, check_model: false };
+        let reply = solver.ask(&question, interrupt)?;
+        let (answers, ended) =
+            (reply.answers(script), |outcome, detail| Ok(Tested { outcome, detail, seconds: reply.timed.cpu_seconds }));
+        let is_judged = self.checks_model && !has_option_of_meaning(script);
+        for (query, (answer, expected)) in answers.iter().zip(&self.expected).enumerate() {
+            let place = to_query(query, answers.len());
+            match (answer, expected) {
+                (_, Some(expected)) if answer.name() == expected.name() => {}
+                (Answer::Sat | Answer::Unsat, Some(expected)) if expected.is_solved() => {
+                    return ended(Outcome::Fail, format!("{answer}{place}, expected {expected}"));
+                }
+                (Answer::Unsat, _)
+                    if is_judged
+                        && ModelSearch
+                            .ask(
+                                &Question {
+                                    script: &alone(script, query),
+                                    limit: *limit / (4 * answers.len() as u32),
+                                    ..question
+                                },
+                                interrupt,
+                            )?
+                            .timed
+                            .answer
+                            .is_solved() =>
+                {
+                    return ended(Outcome::Fail, format!("unsat{place}, but small values satisfy it"));
+                }
+                (Answer::Sat | Answer::Unsat, _) => {}
+                (Answer::Timeout, _) if ran_out(&reply.timed, *limit) => {
+                    return ended(Outcome::Fail, format!("no answer{place} in {} s", limit.as_secs_f64()));
+                }
+                (Answer::Timeout, _) if reply.timed.wall_seconds > limit.as_secs_f64() => {
+                    return ended(Outcome::Error, "the solver slept, or got no CPU time".to_owned());
+                }
+                _ if answer.is_refusal() || *answer == Answer::Killed => {
+                    return ended(Outcome::Error, answer.to_string());
+                }
+                _ => return ended(Outcome::Fail, format!("{answer}{place}")),
+            }
+        }
+        if is_judged && answers == [Answer::Sat] {
+            let said = Testimony::of(solver, script, *limit, interrupt)?;
+            if let Some(why) = said
+                .crash()
+                .map(|(message, _)| format!("crash ({message})"))
+                .or(said.model_is_wrong().then(|| "its model is invalid".to_owned()))
+            {
+                return ended(Outcome::Fail, why);
+            }
+        }
+        ended(Outcome::Pass, reply.timed.answer.name().to_owned())
+    }
+}

@@ -1,0 +1,126 @@
+//! What all solvers say of one instance, and who is wrong about it.
+//!
+//! A finding on a script with options or tactics of its own is reported without them if it does not need them. If it does, a
+//! crash always counts, a wrong answer only on the user's unchanged script, and an `unknown` never.
+
+use super::source::Case;
+use super::{Found, Screening};
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::correctness::{Finding, Kind, judge};
+use crate::defects::oracle::each_query::{Accusation, Judge};
+use crate::defects::oracle::model::without_own_options;
+use crate::defects::oracle::testimony::Testimony;
+use crate::solvers::solver::answer::Answer;
+
+/// One of so many instances is screened by new processes: only they show a crash while a solver frees its memory.
+const PROCESS_ONE_IN: u32 = 32;
+
+/// What was heard of a case.
+#[derive(Debug, Default)]
+pub(super) struct Heard {
+    /// What all said of the case itself.
+    pub(super) testimonies: Vec<Testimony>,
+    /// Who is wrong, each with the script that shows it.
+    pub(super) found: Vec<Found>,
+    /// How many seemed to be wrong, but are not without the options of the script's own.
+    pub(super) excused: u64,
+    /// CPU seconds of all runs.
+    pub(super) seconds: f64,
+}
+
+impl Judge<'_> {
+    /// What all say of a case. If anybody seems wrong in the screening, only new processes under the whole limit count.
+    ///
+    /// # Errors
+    /// [`OracleError`] if a solver could not be run, or the user interrupted.
+    pub(super) fn hear(self, case: &Case, screening: &Screening) -> Result<Heard, OracleError> {
+        let ladder = match screening {
+            Screening::Off => return self.judged(case, self.testimonies(&case.script)?),
+            Screening::Servers => None,
+            Screening::Ladder(ladder) => Some(ladder),
+        };
+        let (mut testimonies, mut is_evidence) = (Vec::new(), true);
+        // Each seed counts its instances from 1, and a short hunt sees only the first few.
+        let turn = case.seed.bytes().map(u32::from).fold(case.number, u32::wrapping_add);
+        for &prover in self.provers {
+            let of = (prover.name(), case.seed.as_str());
+            let served = prover.for_screening(self.interrupt).filter(|_| !turn.is_multiple_of(PROCESS_ONE_IN));
+            let limit = ladder.map_or(self.limit, |ladder| ladder.limit(of, self.limit));
+            let ask = |limit| Testimony::of(served.unwrap_or(prover), &case.script, limit, self.interrupt);
+            let mut testimony = ask(limit)?;
+            // A model that nobody has checked yet is worth the whole limit.
+            if limit < self.limit && testimony.own_check == Some(Answer::Timeout) {
+                let earlier = std::mem::replace(&mut testimony, ask(self.limit)?);
+                testimony.check_seconds += earlier.seconds();
+            }
+            if let Some(ladder) = ladder {
+                ladder.note(of, &testimony.timed, limit, self.limit);
+            }
+            is_evidence &= served.is_none() && (limit == self.limit || testimony.seconds() < limit.as_secs_f64());
+            testimonies.push(testimony);
+        }
+        if is_evidence {
+            return self.judged(case, testimonies);
+        }
+        let seconds: f64 = testimonies.iter().map(Testimony::seconds).sum();
+        if findings(case, &testimonies).is_empty() {
+            return Ok(Heard { testimonies, seconds, ..Heard::default() });
+        }
+        let heard = self.judged(case, self.testimonies(&case.script)?)?;
+        Ok(Heard { seconds: heard.seconds + seconds, ..heard })
+    }
+
+    fn judged(self, case: &Case, testimonies: Vec<Testimony>) -> Result<Heard, OracleError> {
+        let mut heard = Heard::default();
+        let found = self.found(case, &testimonies, &mut heard.seconds)?;
+        heard.testimonies = testimonies;
+        let Some(plain) = found.first().and_then(|_| without_own_options(&case.script)) else {
+            return Ok(Heard { found, ..heard });
+        };
+        let plain = case.with_script(plain);
+        let persisting = self.found(&plain, &self.testimonies(&plain.script)?, &mut heard.seconds)?;
+        for found in found {
+            let Finding { kind, solvers, .. } = &found.finding;
+            let is_crash = *kind == Kind::Crash;
+            if persisting.iter().any(|it| {
+                if is_crash {
+                    it.key() == found.key()
+                } else {
+                    it.finding.solvers == *solvers && it.finding.kind.is_wrong() >= kind.is_wrong()
+                }
+            }) {
+                continue;
+            }
+            if is_crash || (case.tests_options && *kind != Kind::Incompleteness) {
+                heard.found.push(found);
+            } else {
+                heard.excused += 1;
+            }
+        }
+        heard.found.extend(persisting);
+        Ok(heard)
+    }
+
+    /// Who is wrong in these testimonies, crashes first. Their CPU seconds and those of further runs are added to `seconds`.
+    fn found(self, case: &Case, said: &[Testimony], seconds: &mut f64) -> Result<Vec<Found>, OracleError> {
+        let (mut accusations, further) =
+            if case.is_satisfied() { self.accusations(&case.script, case.truth(), said)? } else { (Vec::new(), 0.0) };
+        *seconds += further + said.iter().map(Testimony::seconds).sum::<f64>();
+        accusations.sort_by_key(|it| it.finding.kind != Kind::Crash);
+        let found = |Accusation { finding, alone, .. }| {
+            let (script, testimonies) = alone.unwrap_or_else(|| (case.script.clone(), said.to_vec()));
+            Found { case: case.with_script(script), testimonies, finding }
+        };
+        Ok(accusations.into_iter().map(found).collect())
+    }
+}
+
+/// Who is wrong about a case.
+pub(super) fn findings(case: &Case, testimonies: &[Testimony]) -> Vec<Finding> {
+    if !case.is_satisfied() {
+        return Vec::new();
+    }
+
+    let logic = case.script.logic();
+    judge(case.truth(), logic.as_ref().map(|logic| logic.as_str()), testimonies)
+}

@@ -1,0 +1,113 @@
+//! The runs of all solvers on one instance, compared query by query.
+
+use std::time::Duration;
+
+use super::{Cell, Measure, Row, Verdict};
+use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::queries::{NO_QUERY, listed};
+use crate::solvers::evaluate::individual::Timed;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::profile::Version;
+
+/// What the detail of a cell begins with if the script has several queries.
+pub(super) const QUERY: &str = "query ";
+
+/// One solver on one instance.
+pub(super) struct Run {
+    /// One for each query, or one for all. Never empty.
+    pub(super) cells: Vec<Cell>,
+    answers: Vec<Answer>,
+}
+
+impl From<Cell> for Run {
+    fn from(cell: Cell) -> Self {
+        Run { cells: vec![cell], answers: Vec::new() }
+    }
+}
+
+impl Run {
+    pub(super) fn of(timed: &Timed, answers: Vec<Answer>, limit: Duration) -> Self {
+        if answers.is_empty() {
+            return Cell::failed(format!("the script {NO_QUERY}")).into();
+        }
+        let cell = |answer: &Answer| Cell::of(&Timed { answer: answer.clone(), ..timed.clone() }, limit);
+        let mut cells: Vec<Cell> = answers.iter().map(cell).collect();
+        let end =
+            cells.iter().position(|cell| matches!(cell.verdict, Verdict::Slow | Verdict::Fails)).unwrap_or(cells.len());
+        for cell in cells.iter_mut().skip(end + 1).filter(|cell| cell.verdict != Verdict::Answers) {
+            (cell.verdict, cell.detail) = (Verdict::Unclear, "not reached".to_owned());
+        }
+        Run { cells, answers }
+    }
+
+    fn at(&self, query: usize) -> Cell {
+        let (count, mut cell) = (self.cells.len(), self.cells[query.min(self.cells.len() - 1)].clone());
+        if count > 1 && !self.answers[0].is_refusal() {
+            let what = if cell.detail.is_empty() { cell.result } else { &cell.detail };
+            cell.detail = format!("{QUERY}{} of {count}: {what} (all answers: {})", query + 1, listed(&self.answers));
+        }
+        cell
+    }
+
+    /// The first query that it does not answer rightly, else the last.
+    pub(super) fn summary(&self) -> Cell {
+        self.at(self.cells.iter().position(|cell| cell.verdict != Verdict::Answers).unwrap_or(self.cells.len() - 1))
+    }
+}
+
+impl Row {
+    /// The row of the first query with a regression, else with a contradiction, a bad solver or no answer; else of the last.
+    pub(super) fn of(instance: &str, runs: &[Run], provers: &[&dyn Prover], measure: Measure) -> Row {
+        let at = |query| Row::of_query(instance, runs.iter().map(|run| run.at(query)).collect(), provers, measure);
+        let mut rows: Vec<Row> = (0..runs.iter().map(|run| run.cells.len()).max().unwrap_or(1)).map(at).collect();
+        let signs: [fn(&Row) -> bool; 5] = [
+            |row| row.regressed,
+            |row| row.contradiction.is_some(),
+            |row| row.first_bad.is_some() && row.cells.iter().any(|cell| cell.verdict == Verdict::Answers),
+            |row| row.first_bad.is_some(),
+            |row| row.cells.iter().any(|cell| cell.verdict != Verdict::Answers),
+        ];
+        let contradiction = rows.iter().find_map(|row| row.contradiction.clone());
+        let telling = signs.iter().find_map(|sign| rows.iter().position(sign)).unwrap_or(rows.len() - 1);
+        Row { contradiction, ..rows.swap_remove(telling) }
+    }
+
+    #[cfg(test)]
+    pub(super) fn of_cells(instance: &str, cells: Vec<Cell>, solvers: &[String], measure: Measure) -> Row {
+        let named: Vec<_> = solvers
+            .iter()
+            .map(|name| crate::defects::oracle::scripted::Scripted::new(name.clone().leak(), |_| Answer::Sat))
+            .collect();
+        Row::of_query(instance, cells, &named.iter().map(|it| it as &dyn Prover).collect::<Vec<_>>(), measure)
+    }
+
+    fn of_query(instance: &str, cells: Vec<Cell>, provers: &[&dyn Prover], measure: Measure) -> Row {
+        // Where it is decided who is wrong, nobody else contradicts anybody.
+        let solved = |word: &str| cells.iter().position(|cell| cell.result == word && cell.verdict == Verdict::Answers);
+        let contradiction = solved(Answer::Sat.name()).zip(solved(Answer::Unsat.name()));
+        // Of two that contradict each other, one is wrong.
+        let is_doubtful =
+            |cell: &Cell| measure == Measure::Answers && contradiction.is_some() && cell.verdict == Verdict::Answers;
+        let is =
+            |index: usize, bad: bool| cells[index].verdict.is_bad(measure) == Some(bad) && !is_doubtful(&cells[index]);
+        // That one solver is bad where another is good, or an older version where a newer one is, is no regression.
+        let follows = |early: usize, late: usize| {
+            let version = |index: usize| provers[index].version().parse::<Version>().ok();
+            provers[early].family() == provers[late].family() && version(early) <= version(late)
+        };
+        let bad = (0..cells.len()).find(|&index| is(index, true));
+        let good_after = |bad: usize| (bad..cells.len()).find(|&index| is(index, false) && follows(bad, index));
+        let regression = (0..cells.len())
+            .find(|&late| is(late, true) && (0..late).any(|early| is(early, false) && follows(early, late)));
+        let named = |index: usize| provers[index].name().to_owned();
+        Row {
+            instance: instance.to_owned(),
+            first_bad: bad.map(named),
+            first_good: bad.and_then(good_after).map(named),
+            regressed: regression.is_some(),
+            regressed_on: regression.map(named),
+            contradiction: contradiction.map(|(one, other)| (named(one), named(other))),
+            cells,
+        }
+    }
+}

@@ -1,0 +1,124 @@
+//! Who is wrong, query by query. An incremental script or a tactic yields no model, so a doubtful query is asked again by
+//! itself, without the script's options and tactics.
+
+use std::time::Duration;
+
+use super::OracleError;
+use super::correctness::{Finding, Kind, Truth, judge};
+use super::model::{asking_for_model, without_own_options};
+use super::prover::Prover;
+use super::queries::{alone, to_query};
+use super::testimony::Testimony;
+use super::worth::ModelVerdict;
+use crate::smt::smtlib::script::{Command, Script};
+use crate::solvers::solver::process::Interrupt;
+
+/// Queries of one script that are asked again. Contradictions come first.
+const MOST_ASKED_AGAIN: usize = 8;
+
+/// A finding, and what it is about.
+pub(crate) struct Accusation {
+    pub(crate) finding: Finding,
+    /// The query, where it was asked again.
+    pub(crate) query: Option<usize>,
+    /// The query by itself and what all say of it, if the finding's evidence is about that script.
+    pub(crate) alone: Option<(Script, Vec<Testimony>)>,
+}
+
+/// Who is asked, and with how much CPU time for each run.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Judge<'a> {
+    pub(crate) provers: &'a [&'a dyn Prover],
+    pub(crate) limit: Duration,
+    pub(crate) interrupt: &'a Interrupt,
+}
+
+impl Judge<'_> {
+    pub(crate) fn testimonies(self, script: &Script) -> Result<Vec<Testimony>, OracleError> {
+        self.provers.iter().map(|prover| Testimony::of(*prover, script, self.limit, self.interrupt)).collect()
+    }
+
+    /// Who is wrong in these testimonies, and the CPU seconds of the further runs.
+    pub(crate) fn accusations(
+        self,
+        script: &Script,
+        truth: Truth,
+        said: &[Testimony],
+    ) -> Result<(Vec<Accusation>, f64), OracleError> {
+        let findings = judge(truth, script.logic().as_ref().map(|logic| logic.as_str()), said);
+        let is_proved = truth == Truth::Satisfied || said.iter().any(|it| it.verdict == ModelVerdict::Satisfies);
+        let (mut all, mut seconds) = (Vec::<Accusation>::new(), 0.0);
+        for query in if is_proved { Vec::new() } else { doubtful(script, said) } {
+            let single = plain_query(script, query);
+            let again = self.testimonies(&single)?;
+            seconds += again.iter().map(Testimony::seconds).sum::<f64>();
+            let saying = |answer| said.iter().filter(move |it| says(it, query, answer));
+            if let Some(proof) = again.iter().find(|it| it.verdict == ModelVerdict::Satisfies) {
+                let place = to_query(query, script.queries().count());
+                all.extend(saying("unsat").map(|it| Accusation {
+                    finding: wrong_unsat(&it.solver, &place, proof),
+                    query: Some(query),
+                    alone: None,
+                }));
+            } else if asking_for_model(script).is_none() {
+                let is_wrong_sat = |it: &Finding| {
+                    it.kind == Kind::SolutionUnsoundness && saying("sat").any(|sat| it.solvers.contains(&sat.solver))
+                };
+                for finding in judge(Truth::Unknown, None, &again).into_iter().filter(is_wrong_sat) {
+                    all.push(Accusation { finding, query: Some(query), alone: Some((single.clone(), again.clone())) });
+                }
+            }
+        }
+        let first_disputed = (0..script.queries().count()).find(|&query| is_disputed(said, query));
+        let is_settled = all.iter().any(|it| it.query == first_disputed);
+        let open = findings.into_iter().filter(|finding| !(is_settled && finding.kind == Kind::Disagreement));
+        all.extend(open.map(|finding| Accusation { finding, query: None, alone: None }));
+        Ok((all, seconds))
+    }
+}
+
+/// One query by itself, without the script's options and tactics.
+pub(crate) fn plain_query(script: &Script, query: usize) -> Script {
+    let single = alone(script, query);
+    without_own_options(&single).unwrap_or(single)
+}
+
+fn wrong_unsat(solver: &str, place: &str, proof: &Testimony) -> Finding {
+    Finding {
+        kind: Kind::RefutationUnsoundness,
+        solvers: vec![solver.to_owned()],
+        because: format!(
+            "{solver} answers unsat{place}, but a model satisfies every assertion in force; {} gives it for a plain check-sat",
+            proof.solver
+        ),
+        evidence: proof.model.lines().map(str::to_owned).collect(),
+    }
+}
+
+fn says(testimony: &Testimony, query: usize, answer: &str) -> bool {
+    testimony.answers.get(query).is_some_and(|it| it == answer)
+}
+
+fn is_disputed(said: &[Testimony], query: usize) -> bool {
+    ["sat", "unsat"].iter().all(|answer| said.iter().any(|it| says(it, query, answer)))
+}
+
+/// The queries with an `unsat` that another answer contradicts, or that the script's own options or tactics may have caused.
+fn doubtful(script: &Script, said: &[Testimony]) -> Vec<usize> {
+    let anybody = |query, answer| said.iter().any(|it| says(it, query, answer));
+    let places: Vec<usize> = script.queries().collect();
+    let mut queries: Vec<usize> = (0..places.len()).filter(|&query| anybody(query, "unsat")).collect();
+    if queries.is_empty() {
+        return queries;
+    }
+    let forgets = |it: &Command| matches!(it, Command::Pop(_) | Command::CheckSatAssuming(_)) || it.is_other("reset");
+    let is_contradicted = |query: usize| {
+        let next = places.get(query + 1).filter(|_| anybody(query + 1, "sat"));
+        is_disputed(said, query) || next.is_some_and(|&next| !script.commands[places[query]..next].iter().any(forgets))
+    };
+    let has_options = without_own_options(script).is_some();
+    queries.retain(|&query| has_options || (is_contradicted(query) && asking_for_model(script).is_none()));
+    queries.sort_by_key(|&query| (!is_contradicted(query), !script.commands[places[query]].has_tactic()));
+    queries.truncate(MOST_ASKED_AGAIN);
+    queries
+}

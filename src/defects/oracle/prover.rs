@@ -1,0 +1,206 @@
+//! Who can be asked about a script: a solver, or a table of answers in tests.
+
+mod installed;
+
+use std::borrow::Cow;
+use std::fmt;
+use std::path::Path;
+use std::time::Duration;
+
+pub use installed::InstalledProver;
+use serde::{Deserialize, Serialize};
+
+use super::model::{asking_for_model, without_own_options};
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::individual::Timed;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::process::{Interrupt, ProcessError};
+
+/// What keeps an oracle from its verdict: our own fault or the user's wish, never a solver's failure.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum OracleError {
+    /// The user interrupted; what is finished has been delivered.
+    #[error("interrupted")]
+    Interrupted,
+    /// A solver could not be started.
+    #[error(transparent)]
+    Run(#[from] ProcessError),
+}
+
+/// A script to be decided.
+#[derive(Clone, Copy, Debug)]
+pub struct Question<'a> {
+    /// The script.
+    pub script: &'a Script,
+    /// The solver's random seed; `None` leaves its default.
+    pub seed: Option<u32>,
+    /// CPU seconds.
+    pub limit: Duration,
+    /// Whether the solver is to check its own model of a satisfiable script: one that does not hold is
+    /// [`Answer::InvalidModel`].
+    pub check_model: bool,
+}
+
+/// What came of a question.
+#[derive(Clone, Debug)]
+pub struct Reply {
+    /// The answer and what it cost.
+    pub timed: Timed,
+    /// The command line, with the solver's path shortened to the program's name.
+    pub command: String,
+    /// Standard output.
+    pub output: String,
+}
+
+/// What of a script a solver was asked when it was asked for its model: what it refuses is left away.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Form {
+    /// The script's own options were left away, and `(check-sat)` stood in place of a question with a tactic.
+    pub plain: bool,
+    /// The question for a model stood at the end.
+    pub model: bool,
+}
+
+impl Form {
+    /// `script` in this form, without the question for a model.
+    pub fn of(self, script: &Script) -> Cow<'_, Script> {
+        let plain = if self.plain { without_own_options(script) } else { None };
+        plain.map_or(Cow::Borrowed(script), Cow::Owned)
+    }
+}
+
+/// What came of asking about a script and for its model.
+#[derive(Clone, Debug)]
+pub struct ModelReply {
+    /// The reply that counts.
+    pub reply: Reply,
+    /// What it is the reply to.
+    pub form: Form,
+}
+
+/// What came of asking about several scripts in one process.
+#[derive(Clone, Debug)]
+pub struct Together {
+    /// The answer to each script; none where that is not known.
+    pub answers: Vec<Option<Answer>>,
+    /// CPU seconds of all.
+    pub seconds: f64,
+}
+
+/// A solver that can be asked.
+pub trait Prover: fmt::Debug + Sync {
+    /// The solver's name, as the user names it: `z3str3@4.8.10`.
+    fn name(&self) -> &str;
+
+    /// What the solver says its version is.
+    fn version(&self) -> &str;
+
+    /// Whose program it is: solvers of one family share their mistakes.
+    fn family(&self) -> &str {
+        self.name().split(|c: char| c == '@' || c.is_whitespace()).next().unwrap_or_default()
+    }
+
+    /// Its executable, if it has one.
+    fn executable(&self) -> Option<&Path> {
+        None
+    }
+
+    /// The dialect that the solver reads and writes.
+    fn dialect(&self) -> Dialect;
+
+    /// Asks once. A script that cannot be written in the solver's dialect is answered `Unsupported`.
+    ///
+    /// # Errors
+    /// [`OracleError`] if the solver could not be run, or the user interrupted.
+    fn ask(&self, question: &Question<'_>, interrupt: &Interrupt) -> Result<Reply, OracleError>;
+
+    /// Asks about several scripts in as few processes as the solver can be asked in, without models. What is not answered
+    /// with `sat`, `unsat` or `unknown` has no answer here.
+    ///
+    /// # Errors
+    /// [`OracleError`] if the solver could not be run, or the user interrupted.
+    fn ask_together(
+        &self,
+        scripts: &[&Script],
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<Together, OracleError> {
+        one_by_one(self, scripts, limit, interrupt)
+    }
+
+    /// The script with the question for a model as the solver is asked for it; `None` if the script has several questions,
+    /// or the solver prints no model.
+    fn asking_for_model(&self, script: &Script) -> Option<Script> {
+        asking_for_model(script)
+    }
+
+    /// Asks about the script, and for its model, if the script asks one question only. What the solver refuses of that, but
+    /// not of the script, does not count: the answer stands, and the output then holds no model.
+    ///
+    /// # Errors
+    /// As [`Prover::ask`].
+    fn ask_for_model(
+        &self,
+        script: &Script,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<ModelReply, OracleError> {
+        let asking = self.asking_for_model(script);
+        let form = Form { plain: false, model: asking.is_some() };
+        let script = asking.as_ref().unwrap_or(script);
+        let reply = self.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
+        Ok(ModelReply { reply, form })
+    }
+
+    /// Whether it can be made to check its own models.
+    fn checks_models(&self) -> bool {
+        true
+    }
+
+    /// Whether another random seed makes another search.
+    fn reacts_to_seed(&self) -> bool {
+        true
+    }
+
+    /// The script without the options and tactics that it does not know, as it is asked; `None` if it knows all.
+    fn adapted(&self, _script: &Script) -> Option<Script> {
+        None
+    }
+
+    /// The same in the mode that its maintainers want defects confirmed in, if it has one.
+    fn in_safe_mode(&self) -> Option<Box<dyn Prover>> {
+        None
+    }
+
+    /// A faster form of it, whose replies are no evidence ([`Solver::for_screening`]); `None` if it has none.
+    ///
+    /// [`Solver::for_screening`]: crate::solvers::solver::installed::Solver::for_screening
+    fn for_screening(&self, _interrupt: &Interrupt) -> Option<&dyn Prover> {
+        None
+    }
+}
+
+/// Asks about each script in a process of its own, as [`Prover::ask_together`] does where it cannot do better.
+fn one_by_one<P: Prover + ?Sized>(
+    prover: &P,
+    scripts: &[&Script],
+    limit: Duration,
+    interrupt: &Interrupt,
+) -> Result<Together, OracleError> {
+    let mut together = Together { answers: Vec::with_capacity(scripts.len()), seconds: 0.0 };
+    for script in scripts {
+        let Reply { timed, .. } = prover.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
+        together.seconds += timed.cpu_seconds;
+        let is_one = matches!(timed.answer, Answer::Sat | Answer::Unsat | Answer::Unknown(_));
+        together.answers.push(is_one.then_some(timed.answer));
+    }
+    Ok(together)
+}
+
+/// The prover that screens for this one: itself if it has no faster form.
+pub(crate) fn screening<'a>(prover: &'a dyn Prover, interrupt: &Interrupt) -> &'a dyn Prover {
+    prover.for_screening(interrupt).unwrap_or(prover)
+}

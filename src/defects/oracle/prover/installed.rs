@@ -1,0 +1,220 @@
+//! A solver on this machine as a prover.
+
+use std::path::Path;
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+
+use super::{Form, ModelReply, OracleError, Prover, Question, Reply, Together, one_by_one};
+use crate::defects::oracle::model::{asking_as, without_own_options};
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::individual::Timed;
+use crate::solvers::evaluate::written;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::{RunOptions, Solver};
+use crate::solvers::solver::process::{Interrupt, Limits};
+use crate::solvers::solver::profile::Source;
+use crate::support::shell::quote;
+
+/// A solver on this machine, under the name that reports use.
+#[derive(Clone, Debug)]
+pub struct InstalledProver {
+    name: String,
+    solver: Solver,
+    /// The same with a fork server, once somebody has asked for it; `None` inside if it can have none.
+    served: OnceLock<Option<Arc<InstalledProver>>>,
+}
+
+impl InstalledProver {
+    /// Asks `solver`.
+    pub fn new(solver: Solver) -> Self {
+        InstalledProver { name: solver.label(), solver, served: OnceLock::new() }
+    }
+
+    /// The same, where these are messages of its crashes too, and outputs with those texts say nothing.
+    #[must_use]
+    pub fn with_texts(mut self, crashes: &[String], ignores: &[String]) -> Self {
+        self.solver.profile.crashes.extend_from_slice(crashes);
+        self.solver.profile.ignores.extend_from_slice(ignores);
+        InstalledProver::new(self.solver)
+    }
+
+    /// The form of it that screens: with a fork server if it can have one, else itself.
+    pub(crate) fn screening(&self, interrupt: &Interrupt) -> &InstalledProver {
+        let served = || {
+            let solver = self.solver.for_screening(interrupt);
+            solver
+                .is_served()
+                .then(|| Arc::new(InstalledProver { served: None.into(), ..InstalledProver::new(solver) }))
+        };
+        self.served.get_or_init(served).as_deref().unwrap_or(self)
+    }
+
+    /// The solver.
+    pub fn solver(&self) -> &Solver {
+        &self.solver
+    }
+
+    /// The command line as a reader can repeat it: the program's name, or the path of one that the user has somewhere, and the
+    /// instance as `instance.smt2`.
+    fn command_line(&self, text: &str, options: RunOptions) -> String {
+        let command = self.solver.command_for(text, Path::new("instance.smt2"), options);
+        let is_the_users = matches!(self.solver.profile.source, Source::Path { .. });
+        let name = command.program.file_name().filter(|_| !is_the_users);
+        let program = name.unwrap_or(command.program.as_os_str());
+        let words = std::iter::once(program).chain(command.arguments.iter().map(std::ffi::OsString::as_os_str));
+        words.map(|word| quote(&word.to_string_lossy())).collect::<Vec<_>>().join(" ")
+    }
+}
+
+impl Prover for InstalledProver {
+    fn name(&self) -> &str {
+        &self.name
+    }
+
+    fn version(&self) -> &str {
+        self.solver.version.as_str()
+    }
+
+    fn family(&self) -> &str {
+        self.solver.profile.family()
+    }
+
+    fn executable(&self) -> Option<&Path> {
+        Some(&self.solver.executable)
+    }
+
+    fn dialect(&self) -> Dialect {
+        self.solver.profile.dialect
+    }
+
+    fn ask(&self, question: &Question<'_>, interrupt: &Interrupt) -> Result<Reply, OracleError> {
+        self.run(question, Additions::None, interrupt)
+    }
+
+    fn ask_together(
+        &self,
+        scripts: &[&Script],
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<Together, OracleError> {
+        let texts: Result<Vec<String>, Answer> =
+            scripts.iter().map(|script| written::text_for(script, &self.solver)).collect();
+        let (Ok(texts), true) = (texts, self.solver.profile.resets) else {
+            return one_by_one(self, scripts, limit, interrupt);
+        };
+        let mut answers: Vec<Option<Answer>> = vec![None; scripts.len()];
+        let (answer, run) =
+            self.solver.solve(&texts.join("(reset)\n"), &Limits::cpu(limit.as_secs_f64()), interrupt)?;
+        if answer == Answer::Interrupted {
+            return Err(OracleError::Interrupted);
+        }
+        for (place, line) in run.stdout_text().lines().take(scripts.len()).enumerate() {
+            let Some(answer) = Answer::said(line) else { break };
+            answers[place] = Some(answer);
+        }
+        Ok(Together { answers, seconds: run.cpu_seconds })
+    }
+
+    fn asking_for_model(&self, script: &Script) -> Option<Script> {
+        asking_as(script, &self.solver.profile.model)
+    }
+
+    fn ask_for_model(
+        &self,
+        script: &Script,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<ModelReply, OracleError> {
+        let own_options_away = without_own_options(script);
+        let mut refusal = None;
+        // The more the solver may refuse the earlier: what is refused takes no time.
+        for (script, plain) in std::iter::once((script, false)).chain(own_options_away.iter().map(|it| (it, true))) {
+            let asking = self.asking_for_model(script).map(|asking| (asking, Additions::Model));
+            for (script, additions) in asking.into_iter().chain([(script.clone(), Additions::None)]) {
+                let question = Question { script: &script, seed: None, limit, check_model: false };
+                let reply = self.run(&question, additions, interrupt)?;
+                let form = Form { plain, model: additions == Additions::Model };
+                if !reply.timed.answer.is_refusal() {
+                    if let Some(ModelReply { reply: Reply { timed, .. }, .. }) = &refusal {
+                        let why = timed.answer.detail().splitn(2, ": ").last().unwrap_or_default();
+                        crate::support::note::once(&format!(
+                            "{} runs without the script's options and tactics, which it refuses: {why}",
+                            self.name
+                        ));
+                    }
+                    return Ok(ModelReply { reply, form });
+                }
+                if additions == Additions::None {
+                    refusal.get_or_insert(ModelReply { reply, form });
+                }
+            }
+        }
+        if let Some(refusal) = refusal {
+            return Ok(refusal);
+        }
+        let reply = self.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
+        Ok(ModelReply { reply, form: Form::default() })
+    }
+
+    fn reacts_to_seed(&self) -> bool {
+        self.solver.reacts_to_seed()
+    }
+
+    fn adapted(&self, script: &Script) -> Option<Script> {
+        written::adapted(script, &self.solver)
+    }
+
+    fn in_safe_mode(&self) -> Option<Box<dyn Prover>> {
+        Some(Box::new(InstalledProver::new(self.solver.in_safe_mode()?)))
+    }
+
+    fn checks_models(&self) -> bool {
+        !self.solver.profile.check_model.is_empty()
+    }
+
+    fn for_screening(&self, interrupt: &Interrupt) -> Option<&dyn Prover> {
+        let screening = self.screening(interrupt);
+        (!std::ptr::eq(screening, self)).then_some(screening)
+    }
+}
+
+/// What of a script is ours, and not the user's.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Additions {
+    /// Nothing.
+    None,
+    /// The question for a model behind the only other one, and what it needs before.
+    Model,
+}
+
+impl InstalledProver {
+    fn run(&self, question: &Question<'_>, additions: Additions, interrupt: &Interrupt) -> Result<Reply, OracleError> {
+        let Question { seed, check_model, script, limit } = *question;
+        let incremental = script.is_incremental();
+        let model = additions == Additions::Model;
+        let text = written::text_for(script, &self.solver);
+        let command = self.command_line(
+            text.as_deref().unwrap_or_default(),
+            RunOptions { seed, check_model, model, incremental, ..RunOptions::default() },
+        );
+        let text = match text {
+            Ok(text) => text,
+            Err(answer) => {
+                let timed = Timed { answer, cpu_seconds: 0.0, wall_seconds: 0.0, peak_memory_bytes: 0 };
+                return Ok(Reply { timed, command, output: String::new() });
+            }
+        };
+        let limits = Limits::cpu(limit.as_secs_f64());
+        let options = RunOptions { seed, check_model, model, incremental, ..RunOptions::default() };
+        let (answer, run) = self.solver.solve_with(&text, &limits, interrupt, options)?;
+        if answer == Answer::Interrupted {
+            return Err(OracleError::Interrupted);
+        }
+        let stands = (model && answer.is_refusal())
+            .then(|| Answer::before_refusal(&run, &self.solver.profile.crashes))
+            .flatten();
+        let (answer, output) = stands.unwrap_or_else(|| (answer, run.stdout_text()));
+        Ok(Reply { timed: Timed::of(self.solver.within_own_limit(answer, &text, &run), &run), command, output })
+    }
+}

@@ -1,0 +1,185 @@
+//! The queries of a script, counted from 0: what each one asks, and what a solver answers to each.
+
+use std::time::Duration;
+
+use super::OracleError;
+use super::prover::{Prover, Question, Reply};
+use crate::smt::operator::declarations::is_status;
+use crate::smt::smtlib::script::{Command, Script};
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::process::Interrupt;
+
+/// What is said behind the name of a script that asks nothing.
+pub(crate) const NO_QUERY: &str = "has no check-sat before its end or (exit), so it asks nothing";
+/// Answers of one run that a message lists.
+const MOST_LISTED: usize = 12;
+
+/// The answer to each of `count` queries in a run that printed these `lines`, and whose answer as a whole is `end`.
+pub(crate) fn spread<'a>(count: usize, lines: impl Iterator<Item = &'a str>, end: &Answer) -> Vec<Answer> {
+    // After these nothing counts that was printed.
+    if count <= 1 || end.is_refusal() || matches!(end, Answer::Killed | Answer::Ignored(_)) {
+        return vec![end.clone(); count];
+    }
+    let mut answers: Vec<Answer> = lines.filter_map(Answer::said).collect();
+    match end {
+        Answer::Crash(_) | Answer::InvalidModel(_) => answers.truncate(count - 1),
+        // A limit of the solver's own ends a query, and the script goes on.
+        Answer::Timeout if answers.len() == count => {
+            answers.iter_mut().filter(|it| !it.is_solved()).for_each(|it| *it = Answer::Timeout);
+        }
+        _ => {}
+    }
+    answers.resize(
+        count,
+        if end.is_solved() { Answer::Rejected("printed too few answers".to_owned()) } else { end.clone() },
+    );
+    answers
+}
+
+impl Reply {
+    /// The answer to each query of the script.
+    pub(crate) fn answers(&self, script: &Script) -> Vec<Answer> {
+        spread(script.queries().count(), self.output.lines(), &self.timed.answer)
+    }
+}
+
+/// The answers of one run in words.
+pub(crate) fn listed(mut answers: &[Answer]) -> String {
+    // The queries after the end of a run were not reached.
+    while let [.., before, last @ (Answer::Timeout | Answer::MemoryOut | Answer::Crash(_))] = answers
+        && before == last
+    {
+        answers = &answers[..answers.len() - 1];
+    }
+    match answers {
+        [first, rest @ ..] if rest.is_empty() || first.is_refusal() => first.to_string(),
+        _ => answers
+            .iter()
+            .take(MOST_LISTED)
+            .map(Answer::name)
+            .chain((answers.len() > MOST_LISTED).then_some("…"))
+            .collect::<Vec<_>>()
+            .join(" "),
+    }
+}
+
+/// ` to query 2`; nothing if the script has only one.
+pub(crate) fn to_query(query: usize, count: usize) -> String {
+    if count > 1 { format!(" to query {}", query + 1) } else { String::new() }
+}
+
+/// The positions of the settings, declarations and assertions that are in force at the command at `end`.
+pub(crate) fn in_force(script: &Script, end: usize) -> Vec<usize> {
+    // Each command with the number of levels that were open; 0 outlasts them all.
+    let (mut kept, mut level, mut is_global) = (Vec::<(u64, usize)>::new(), 1_u64, false);
+    for (position, command) in script.commands[..end].iter().enumerate() {
+        is_global = command.sets_global_declarations().unwrap_or(is_global);
+        match command {
+            Command::Push(count) => level += u64::from(*count),
+            Command::Pop(count) => {
+                level = level.saturating_sub(u64::from(*count)).max(1);
+                kept.retain(|(of, _)| *of <= level);
+            }
+            _ if command.is_other("reset-assertions") => {
+                level = 1;
+                kept.retain(|(of, _)| *of == 0);
+            }
+            _ if command.is_other("reset") => (kept, level, is_global) = (Vec::new(), 1, false),
+            _ if command.is_query() || states_answer(command) => {}
+            Command::Assert(_) => kept.push((level, position)),
+            _ if is_global || command.is_other("set-") || matches!(command, Command::SetLogic(_)) => {
+                kept.push((0, position));
+            }
+            _ => kept.push((level, position)),
+        }
+    }
+    kept.into_iter().map(|(_, position)| position).collect()
+}
+
+/// The script that asks only this query, with what is in force there and without `push` and `pop`. Assumptions are asserted.
+pub(crate) fn alone(script: &Script, query: usize) -> Script {
+    let Some(end) = script.queries().nth(query) else { return script.clone() };
+    let mut commands: Vec<Command> = in_force(script, end).into_iter().map(|it| script.commands[it].clone()).collect();
+    match &script.commands[end] {
+        Command::CheckSatAssuming(terms) => {
+            commands.extend(terms.iter().copied().map(Command::Assert).chain([Command::CheckSat]));
+        }
+        last => commands.push(last.clone()),
+    }
+    Script { commands, terms: script.terms.clone() }.compacted()
+}
+
+/// The script up to this query, with only those earlier queries that `is_kept` wants.
+pub(crate) fn up_to(script: &Script, query: usize, is_kept: impl Fn(usize) -> bool) -> Script {
+    let (mut cut, mut next) = (script.clone(), 0);
+    cut.commands.retain(|command| {
+        let stays = next == query || (next < query && (!command.is_query() || is_kept(next)));
+        next += usize::from(command.is_query());
+        stays && !states_answer(command)
+    });
+    cut.compacted()
+}
+
+fn states_answer(command: &Command) -> bool {
+    matches!(command, Command::Other(text) if is_status(*text))
+}
+
+/// Of a script with several queries: the one in which the target is stuck, and the script up to it. Earlier queries that the
+/// reference leaves open are dropped, because they say nothing about that one.
+pub(crate) fn stuck_query(
+    script: &Script,
+    (target, reference): (&dyn Prover, &dyn Prover),
+    limit: Duration,
+    interrupt: &Interrupt,
+) -> Result<Option<(usize, Script)>, OracleError> {
+    if script.queries().nth(1).is_none() {
+        return Ok(None);
+    }
+    let ask = |prover: &dyn Prover, script: &Script| {
+        prover
+            .ask(&Question { script, seed: None, limit, check_model: false }, interrupt)
+            .map(|reply| reply.answers(script))
+    };
+    let Some(query) = ask(target, script)?.iter().position(|it| matches!(it, Answer::Timeout | Answer::MemoryOut))
+    else {
+        return Ok(None);
+    };
+    let decided = ask(reference, &up_to(script, query, |_| true))?;
+    Ok(Some((query, up_to(script, query, |earlier| decided[earlier].is_solved()))))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
+
+    fn script(commands: &str) -> Script {
+        parse(&format!("(declare-const p Bool){commands}"), "", &ParseOptions::default()).expect("a script")
+    }
+
+    #[test]
+    fn a_query_alone_has_what_is_in_force() {
+        let log = script(
+            "(push 2)(declare-const q Bool)(assert q)(check-sat)(pop 1)(assert p)(check-sat-assuming ((not p)))\
+            (reset)(declare-const p Bool)(check-sat-using qe)",
+        );
+        let each = [
+            "(declare-const q Bool)(assert q)(check-sat)",
+            "(assert p)(assert (not p))(check-sat)",
+            "(check-sat-using qe)",
+        ];
+        assert_eq!([0, 1, 2].map(|query| alone(&log, query)), each.map(script));
+        assert_eq!(
+            up_to(&script("(check-sat)(assert p)(check-sat)(assert false)"), 1, |_| false),
+            script("(assert p)(check-sat)")
+        );
+    }
+
+    #[test]
+    fn the_end_of_a_run_stands_for_the_queries_that_it_did_not_answer() {
+        let of = |output: &str, end| listed(&spread(3, output.lines(), &end));
+        assert_eq!(of("unknown\nsat", Answer::Timeout), "unknown sat timeout");
+        assert_eq!(of("sat\nsat\nsat", Answer::Crash(String::new())), "sat sat crash");
+        assert_eq!(of("sat\nsat\nsat", Answer::Rejected("why".to_owned())), "error (why)");
+    }
+}

@@ -1,0 +1,62 @@
+//! A prover for tests, which answers by a rule.
+
+use super::OracleError;
+use super::prover::{Prover, Question, Reply};
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::printer::{PrintOptions, print};
+use crate::solvers::evaluate::individual::Timed;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::process::Interrupt;
+
+/// Answers what the rule makes of the script's text, and prints the answer, or a text of its own.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Scripted {
+    name: &'static str,
+    rule: fn(&str) -> Answer,
+    prints: Option<&'static str>,
+    seconds: f64,
+}
+
+impl Scripted {
+    /// A prover of this name that prints its answers, after a tenth of a second.
+    pub(crate) const fn new(name: &'static str, rule: fn(&str) -> Answer) -> Self {
+        Scripted { name, rule, prints: None, seconds: 0.1 }
+    }
+
+    /// The same, which prints this, whatever it is asked.
+    pub(crate) const fn printing(self, text: &'static str) -> Self {
+        Scripted { prints: Some(text), ..self }
+    }
+
+    /// The same, which takes so many CPU seconds for an answer.
+    pub(crate) const fn taking(self, seconds: f64) -> Self {
+        Scripted { seconds, ..self }
+    }
+}
+
+impl Prover for Scripted {
+    fn name(&self) -> &str {
+        self.name
+    }
+
+    fn version(&self) -> &'static str {
+        "1"
+    }
+
+    fn dialect(&self) -> Dialect {
+        Dialect::SmtLib26
+    }
+
+    fn checks_models(&self) -> bool {
+        false
+    }
+
+    fn ask(&self, question: &Question<'_>, _: &Interrupt) -> Result<Reply, OracleError> {
+        let text = print(question.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
+        let answer = (self.rule)(&text);
+        let output = self.prints.map_or_else(|| format!("{}\n", answer.name()), str::to_owned);
+        let cpu_seconds = if answer == Answer::Timeout { question.limit.as_secs_f64() } else { self.seconds };
+        let timed = Timed { answer, cpu_seconds, wall_seconds: cpu_seconds, peak_memory_bytes: 0 };
+        Ok(Reply { timed, command: self.name.to_owned(), output })
+    }
+}

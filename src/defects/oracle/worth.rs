@@ -1,0 +1,151 @@
+//! What a solver's model is worth to our evaluator: whether it satisfies the script, and what shows that it does not.
+
+use serde::{Deserialize, Serialize};
+
+use crate::smt::semantics::evaluate::{Evaluator, Limits, Open};
+use crate::smt::semantics::evidence::evidence;
+use crate::smt::semantics::interpretation::Interpretation;
+use crate::smt::semantics::model;
+use crate::smt::semantics::value::Value;
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::expression::expression_length;
+use crate::smt::smtlib::printer::print_term;
+use crate::smt::smtlib::script::Script;
+use crate::smt::smtlib::term::{TermId, Terms};
+
+/// The most atoms that are shown of an assertion.
+const MOST_ATOMS: usize = 8;
+/// Characters of a term that are shown.
+const SHOWN: usize = 200;
+
+/// What our evaluator makes of a model.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ModelVerdict {
+    /// The solver gave none, or the script asks more than once.
+    None,
+    /// Every assertion is true.
+    Satisfies,
+    /// An assertion is false: which, and the atoms that decide it.
+    Refuted(Vec<String>),
+    /// The value of an assertion could not be decided: why.
+    Open(String),
+    /// We cannot read it: why.
+    Unreadable(String),
+}
+
+/// The model in an output that begins with `sat`; what a profile makes a solver print after it is none of it.
+pub(crate) fn model_in(output: &str) -> &str {
+    let printed = output.split_once("sat").map_or("", |(_, rest)| rest).trim();
+    expression_length(printed).map_or(printed, |length| &printed[..length])
+}
+
+/// What a printed model of `script` is worth.
+pub(crate) fn verdict(printed: &str, script: &Script, dialect: Dialect) -> ModelVerdict {
+    let text = if printed.is_empty() { "()" } else { printed };
+    let given = match model::read(text, "model", script, dialect) {
+        Ok(given) => given,
+        Err(error) => return ModelVerdict::Unreadable(error.to_string()),
+    };
+    match worth(script, &given, Limits::default()) {
+        // What a model leaves out may be anything: if one choice satisfies the script, the model does.
+        ModelVerdict::Open(reason) => {
+            let mut whole = given.clone();
+            whole.complete(script);
+            match worth(script, &whole, Limits::default()) {
+                ModelVerdict::Satisfies => ModelVerdict::Satisfies,
+                _ => ModelVerdict::Open(reason),
+            }
+        }
+        decided => decided,
+    }
+}
+
+/// What an interpretation makes of a script's assertions, each within these limits.
+pub fn worth(script: &Script, interpretation: &Interpretation, limits: Limits) -> ModelVerdict {
+    let mut evaluator = Evaluator::with_limits(script, interpretation, limits);
+    let mut open: Option<Open> = None;
+    for assertion in script.assertions() {
+        match evaluator.value(assertion) {
+            Ok(Value::Bool(true)) => {}
+            Ok(_) => return ModelVerdict::Refuted(shown_evidence(script, &mut evaluator, assertion)),
+            Err(why) => {
+                open.get_or_insert(why);
+            }
+        }
+    }
+    open.map_or(ModelVerdict::Satisfies, |why| ModelVerdict::Open(why.to_string()))
+}
+
+/// The assertion and the atoms that decide it, a line each.
+pub fn shown_evidence(script: &Script, evaluator: &mut Evaluator<'_>, assertion: TermId) -> Vec<String> {
+    let shown_outcome = |outcome: &Result<Value, Open>| match outcome {
+        Ok(value) => shortened(value.to_string()),
+        Err(why) => why.to_string(),
+    };
+    let outcome = evaluator.value(assertion);
+    let mut lines = vec![format!("{} is {}", shown(&script.terms, assertion), shown_outcome(&outcome))];
+    for atom in evidence(evaluator, assertion, MOST_ATOMS) {
+        let told: Vec<String> = atom
+            .arguments
+            .iter()
+            .map(|(term, outcome)| (shown(&script.terms, *term), shown_outcome(outcome)))
+            .filter(|(term, value)| term != value)
+            .map(|(term, value)| format!("{term} is {value}"))
+            .collect();
+        let told = if told.is_empty() { String::new() } else { format!(", where {}", told.join(", ")) };
+        lines.push(format!("{} is {}{told}", shown(&script.terms, atom.term), shown_outcome(&atom.outcome)));
+    }
+    lines
+}
+
+fn shown(terms: &Terms, term: TermId) -> String {
+    // This dialect spells everything.
+    shortened(print_term(terms, term, Dialect::SmtLib26).unwrap_or_default())
+}
+
+fn shortened(text: String) -> String {
+    if text.chars().count() <= SHOWN { text } else { text.chars().take(SHOWN).chain("…".chars()).collect() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
+
+    #[test]
+    fn what_stands_after_a_model_is_none_of_it() {
+        let output =
+            "sat\n(\n  ;; universe (of A:\n  (define-fun |a)b| () String\n    \"x)\")\n)\n(:reason-unknown \"\")\n";
+        assert!(model_in(output).starts_with("(\n  ;;") && model_in(output).ends_with("\"x)\")\n)"));
+        assert_eq!(model_in("sat\n"), "");
+    }
+
+    const SCRIPT: &str = "(declare-fun s () String)(declare-fun n () Int)(assert (= (str.len s) 2))\
+        (assert (or (= s \"ab\") (> (div n 0) 3)))(check-sat)";
+
+    fn script() -> Script {
+        parse(SCRIPT, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a sound script")
+    }
+
+    #[test]
+    fn a_model_is_worth_what_the_assertions_are_under_it() {
+        let script = script();
+        let of = |model: &str| verdict(model, &script, Dialect::SmtLib26);
+        assert_eq!(of("((define-fun s () String \"ab\"))"), ModelVerdict::Satisfies);
+        assert!(matches!(of("((define-fun s () String \"abc\"))"), ModelVerdict::Refuted(_)));
+        assert!(matches!(of("((define-fun s () String \"cd\") (define-fun n () Int 1))"), ModelVerdict::Open(_)));
+        assert!(matches!(of("((define-fun s () Int 1"), ModelVerdict::Unreadable(_)));
+        // The default of what is left out happens to be none that satisfies: that refutes nothing.
+        assert!(matches!(of("()"), ModelVerdict::Open(_)));
+    }
+
+    #[test]
+    fn evidence_names_the_assertion_and_what_decides_it() {
+        let ModelVerdict::Refuted(lines) = verdict("((define-fun s () String \"abc\"))", &script(), Dialect::SmtLib26)
+        else {
+            panic!("the length is wrong")
+        };
+        assert_eq!(lines, ["(= (str.len s) 2) is false", "(= (str.len s) 2) is false, where (str.len s) is 3"]);
+    }
+}

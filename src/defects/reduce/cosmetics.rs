@@ -1,0 +1,162 @@
+//! The last step: short names, and no logic if it is not needed; checked once, together, with the result.
+
+use std::hash::Hash;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use super::search::{Search, Stop};
+use super::signatures::{constructor_names, declared_datatypes, has_signatures};
+use super::tokens::Tokens;
+use crate::smt::smtlib::script::{Command, Script};
+use crate::smt::smtlib::symbol::Symbol;
+use crate::smt::smtlib::term::{Head, Parts, TermId, Terms};
+
+/// Short words that mean something to a solver.
+const RESERVED: [&str; 6] = ["as", "bv", "fp", "is", "or", "pi"];
+
+impl Search<'_> {
+    /// Polishes the best script, and makes sure that the result has the property wholly. If the polished form has not,
+    /// less is polished, and at last nothing. Returns whether all that was accepted before stands.
+    ///
+    /// # Errors
+    /// [`Stop`]
+    pub fn polish(&mut self, keep_logic: bool, keep_names: bool) -> Result<bool, Stop> {
+        let plain = self.best().clone();
+        let mut tried: Vec<Script> = vec![];
+        for (logic, names) in [(keep_logic, keep_names), (true, keep_names), (keep_logic, true), (true, true)] {
+            let mut candidate = plain.clone();
+            if !logic {
+                candidate.commands.retain(|command| !matches!(command, Command::SetLogic(_)));
+            }
+            if !names {
+                candidate = all_renamed(&candidate).unwrap_or_else(|| renamed(&candidate));
+            }
+            if candidate == plain {
+                break;
+            }
+            if !tried.contains(&candidate) {
+                if self.attempt_wholly(&candidate)? {
+                    return Ok(true);
+                }
+                // It may be what was polished that lacks it.
+                if !self.settle()? {
+                    return Ok(false);
+                }
+                tried.push(candidate);
+            }
+        }
+        self.settle()
+    }
+}
+
+/// The script with its declared symbols called `a`, `b`, `c`… in the order of their declarations.
+pub fn renamed(script: &Script) -> Script {
+    let taken: Vec<Symbol> = kept_names(script);
+    let declared = script.commands.iter().filter_map(|command| match command {
+        Command::Declare(declaration) => Some(declaration.name),
+        _ => None,
+    });
+    let map = shortened(declared, |name| taken.contains(&name));
+    let verbatim = script.commands.iter().any(|command| matches!(command, Command::Other(text) if !text.as_str().starts_with("(set-") && !text.as_str().starts_with("(get-")));
+    if verbatim {
+        // A command that is kept as text may name anything.
+        return script.clone();
+    }
+    let mut script = script.clone();
+    rename(&mut script, &map);
+    script
+}
+
+/// Gives declared symbols other names, none of which the script may have already.
+#[expect(clippy::implicit_hasher, reason = "the project has one hasher")]
+pub fn rename(script: &mut Script, map: &FxHashMap<Symbol, Symbol>) {
+    let results = renamed_terms(&mut script.terms, map);
+    for command in &mut script.commands {
+        if let Command::Declare(declaration) = command {
+            declaration.name = map.get(&declaration.name).copied().unwrap_or(declaration.name);
+        }
+        for term in command.terms_mut() {
+            *term = results[term.0 as usize];
+        }
+    }
+    *script = script.compacted();
+}
+
+fn renamed_terms(terms: &mut Terms, map: &FxHashMap<Symbol, Symbol>) -> Vec<TermId> {
+    let mut results: Vec<TermId> = Vec::with_capacity(terms.len());
+    for index in 0..terms.len() as u32 {
+        let parts = terms.parts(TermId(index));
+        let head = match parts.head {
+            Head::Constant(name) => Head::Constant(map.get(&name).copied().unwrap_or(name)),
+            Head::Function(name) => Head::Function(map.get(&name).copied().unwrap_or(name)),
+            other => other,
+        };
+        let arguments: Vec<TermId> = parts.arguments.iter().map(|argument| results[argument.0 as usize]).collect();
+        let (words, binders, sort) = (parts.words.to_vec(), parts.binders.to_vec(), parts.sort);
+        results.push(terms.intern(Parts { head, sort, arguments: &arguments, words: &words, binders: &binders }));
+    }
+    results
+}
+
+/// Names that are not declarations': a new name must not be one of them.
+fn kept_names(script: &Script) -> Vec<Symbol> {
+    let mut names: Vec<Symbol> = Vec::new();
+    for index in 0..script.terms.len() as u32 {
+        names.extend(script.terms.parts(TermId(index)).binders.iter().map(|(name, _)| *name));
+    }
+    for command in &script.commands {
+        match command {
+            Command::Define(each) => names.push(each.name),
+            Command::DefineRecursive(list) => names.extend(list.iter().map(|each| each.name)),
+            _ => {}
+        }
+    }
+    names
+}
+
+/// Maps the old names, in order, to the shortest names that are not taken.
+fn shortened<N: Eq + Hash>(old: impl Iterator<Item = N>, is_taken: impl Fn(Symbol) -> bool) -> FxHashMap<N, Symbol> {
+    old.zip(short_names().filter(|&name| !is_taken(name))).collect()
+}
+
+/// `a` to `z`, then `aa`, `ab`…
+fn short_names() -> impl Iterator<Item = Symbol> {
+    (0_usize..).map(|number| {
+        let mut rest = number;
+        let mut name = String::new();
+        loop {
+            name.insert(0, char::from(b'a' + (rest % 26) as u8));
+            rest /= 26;
+            if rest == 0 {
+                break;
+            }
+            rest -= 1;
+        }
+        Symbol::new(&name)
+    })
+}
+
+/// Short names for sorts, constructors and bound variables too, also in the text of patterns and datatypes.
+fn all_renamed(script: &Script) -> Option<Script> {
+    let tokens = Tokens::of(Some(script).filter(|it| has_signatures(it))?)?;
+    let mut places: Vec<usize> =
+        tokens.lists(&["declare-fun", "declare-sort", "define-fun"]).map(|(at, _)| at + 2).collect();
+    places.extend(
+        tokens.lists(&["let", "forall", "exists"]).flat_map(|(at, _)| tokens.items(at + 2)).map(|binding| binding + 1),
+    );
+    for datatype in declared_datatypes(&tokens) {
+        places.push(datatype.name);
+        places.extend(datatype.constructors.into_iter().flat_map(|it| constructor_names(&tokens, it)));
+    }
+    places.sort_unstable();
+    let mut old = FxHashSet::default();
+    let in_order: Vec<&str> = places.iter().map(|&at| tokens.word(at)).filter(|&word| old.insert(word)).collect();
+    let kept: FxHashSet<&str> =
+        tokens.all().map(|at| tokens.word(at)).filter(|it| !old.contains(it)).chain(RESERVED).collect();
+    let names = shortened(in_order.into_iter(), |name| kept.contains(name.as_str()));
+    let new = |word: &str| match names.get(word) {
+        Some(name) => Some(name.as_str().to_owned()),
+        None => Some(format!("is-{}", names.get(word.strip_prefix("is-")?)?.as_str())),
+    };
+    tokens.patched([&tokens.all().filter_map(|at| Some((at..at + 1, new(tokens.word(at))?))).collect()])
+}

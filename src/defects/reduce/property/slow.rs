@@ -1,0 +1,306 @@
+//! `slow`: the target gives no answer within the limit, the reference does at once.
+//!
+//! Looks run the target under a small part of the limit, since nearly every script that uses that up uses up the whole
+//! limit too; the steps of a reduction are confirmed together, at its milestones, under the whole limit and more. Where
+//! a look was wrong, the part grows.
+
+mod lack;
+
+use std::sync::OnceLock;
+use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
+use std::time::Duration;
+
+use serde::Serialize;
+
+use super::{Judgement, Meter, Property, Rigour};
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::candidate::{REFERENCE_SHARE, is_quick};
+use crate::defects::oracle::prover::{Prover, Question, screening};
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::individual::Timed;
+use crate::solvers::evaluate::runtime::ran_out;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::process::Interrupt;
+
+pub use lack::{not_quick, refusal};
+
+/// Looks begin with this part of the limit, unless the settings say otherwise.
+const FIRST_SHARE: u32 = 4;
+/// The shortest look: below it, starting the solver is a good part of its time.
+const SHORTEST_LOOK: Duration = Duration::from_millis(250);
+/// A look below that must still be so many times the reference's run.
+const LEAST_RATIO: f64 = 4.0;
+/// The margin of milestones: the target must be slow under this many fifths of the limit, so that none comes through
+/// that answers just after it.
+const MARGIN_FIFTHS: u32 = 6;
+
+/// After trusted looks have taken so many limits, the next round ends with a milestone, so that a stop loses little.
+const LIMITS_BETWEEN_MILESTONES: u32 = 10;
+
+/// On how many random seeds of the target the property must hold.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+pub struct Robustness {
+    /// Seeds that are tried: 0, 1, 2…
+    pub seeds: u32,
+    /// On how many of them the target must be slow.
+    pub at_least: u32,
+}
+
+/// What exactly is kept.
+#[derive(Clone, Debug)]
+pub struct SlowSettings {
+    /// CPU time in which the target must fail to answer.
+    pub limit: Duration,
+    /// CPU time in which the reference must answer; a tenth of the limit by default.
+    pub reference_limit: Duration,
+    /// Random seeds, if the defect must not hang on one.
+    pub robustness: Option<Robustness>,
+    /// The reference's answer that must stay, if one must.
+    pub status: Option<Answer>,
+    /// Whether a `sat` of the reference does not count if its own check refutes its model.
+    pub check_models: bool,
+    /// Looks begin with the limit divided by this.
+    pub look_share: u32,
+}
+
+impl SlowSettings {
+    /// The defaults at `limit`.
+    pub fn new(limit: Duration) -> Self {
+        let reference_limit = limit / REFERENCE_SHARE;
+        SlowSettings {
+            limit,
+            reference_limit,
+            robustness: None,
+            status: None,
+            check_models: false,
+            look_share: FIRST_SHARE,
+        }
+    }
+}
+
+/// The property `slow`.
+#[derive(Debug)]
+pub struct Slow<'a> {
+    /// The solver under test.
+    pub target: &'a dyn Prover,
+    /// The solver that is quick.
+    pub reference: &'a dyn Prover,
+    /// What exactly is kept.
+    pub settings: SlowSettings,
+    /// What was spent.
+    pub meter: &'a Meter,
+    /// Looks take the limit divided by this.
+    share: AtomicU32,
+    /// Looks since the last milestone at which the target used up its time.
+    unsettled_looks: AtomicU32,
+    /// Whether a new process was slow for the whole limit on any script.
+    has_held: AtomicBool,
+    shortest_look: Duration,
+    /// Whether the target must say `unknown` within the limit, instead of using it up.
+    gives_up: bool,
+    /// With short looks: the reference's limit in them, fitted to its run on the first script that is slow.
+    reference_look: OnceLock<Duration>,
+}
+
+impl<'a> Slow<'a> {
+    /// The property for these solvers.
+    pub fn new(target: &'a dyn Prover, reference: &'a dyn Prover, settings: SlowSettings, meter: &'a Meter) -> Self {
+        let share = AtomicU32::new(settings.look_share);
+        Slow {
+            target,
+            reference,
+            settings,
+            meter,
+            share,
+            unsettled_looks: AtomicU32::new(0),
+            has_held: false.into(),
+            shortest_look: SHORTEST_LOOK,
+            gives_up: false,
+            reference_look: OnceLock::new(),
+        }
+    }
+
+    /// Lets looks begin at this limit, for a caller that knows what a trivial script costs.
+    pub(crate) fn with_looks_of(self, shortest_look: Duration) -> Self {
+        let share = AtomicU32::new(self.settings.limit.div_duration_f64(shortest_look).ceil() as u32);
+        Slow { share, shortest_look, ..self }
+    }
+
+    pub(crate) fn giving_up(self, gives_up: bool) -> Self {
+        Slow { gives_up, ..self }
+    }
+
+    fn fails(&self, target: &Timed, limit: Duration) -> bool {
+        if self.gives_up { matches!(target.answer, Answer::Unknown(_)) } else { ran_out(target, limit) }
+    }
+
+    /// The reference's run, with its check of its own model if `checked`.
+    ///
+    /// # Errors
+    /// [`OracleError`]
+    pub fn ask_reference(&self, script: &Script, checked: bool, interrupt: &Interrupt) -> Result<Timed, OracleError> {
+        self.run_reference(self.reference, script, checked, interrupt)
+    }
+
+    fn run_reference(
+        &self,
+        reference: &dyn Prover,
+        script: &Script,
+        checked: bool,
+        interrupt: &Interrupt,
+    ) -> Result<Timed, OracleError> {
+        // A check takes time of its own, which says nothing of the answer's.
+        let limit = self.settings.reference_limit * if checked { 2 } else { 1 };
+        let question = Question { script, seed: None, limit, check_model: checked };
+        let timed = reference.ask(&question, interrupt)?.timed;
+        self.meter.add(&timed, false);
+        Ok(timed)
+    }
+
+    /// The target's run.
+    ///
+    /// # Errors
+    /// [`OracleError`]
+    pub fn ask_target(
+        &self,
+        script: &Script,
+        seed: Option<u32>,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<Timed, OracleError> {
+        self.run_target(self.target, &Question { script, seed, limit, check_model: false }, interrupt)
+    }
+
+    /// The same where it is no evidence, so that a fork server may make it.
+    pub(crate) fn screen_target(
+        &self,
+        script: &Script,
+        seed: Option<u32>,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<Timed, OracleError> {
+        let question = Question { script, seed, limit, check_model: false };
+        self.run_target(screening(self.target, interrupt), &question, interrupt)
+    }
+
+    fn run_target(
+        &self,
+        target: &dyn Prover,
+        question: &Question<'_>,
+        interrupt: &Interrupt,
+    ) -> Result<Timed, OracleError> {
+        let timed = target.ask(question, interrupt)?.timed;
+        self.meter.add(&timed, ran_out(&timed, question.limit));
+        Ok(timed)
+    }
+
+    /// On how many of `seeds` seeds the target is slow under the limit. Ends early once `enough` are, or can no more be.
+    ///
+    /// # Errors
+    /// [`OracleError`]
+    pub fn slow_seeds(
+        &self,
+        script: &Script,
+        seeds: u32,
+        enough: Option<u32>,
+        interrupt: &Interrupt,
+    ) -> Result<u32, OracleError> {
+        let mut slow = 0;
+        for seed in 0..seeds {
+            let limit = self.settings.limit;
+            slow += u32::from(ran_out(&self.ask_target(script, Some(seed), limit, interrupt)?, limit));
+            if enough.is_some_and(|enough| slow >= enough || slow + (seeds - seed - 1) < enough) {
+                break;
+            }
+        }
+        Ok(slow)
+    }
+
+    /// The reference's CPU seconds, if it answers at once and as it must.
+    fn reference_answers(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        interrupt: &Interrupt,
+    ) -> Result<Option<f64>, OracleError> {
+        let short = self.reference_look.get().copied().filter(|_| rigour == Rigour::Look);
+        let question =
+            Question { script, seed: None, limit: short.unwrap_or(self.settings.reference_limit), check_model: false };
+        let timed = rigour.prover(self.reference, interrupt).ask(&question, interrupt)?.timed;
+        self.meter.add(&timed, false);
+        let limit = self.settings.reference_limit * REFERENCE_SHARE;
+        if !is_quick(&timed, limit) || self.settings.status.as_ref().is_some_and(|status| *status != timed.answer) {
+            return Ok(None);
+        }
+        if rigour == Rigour::Whole && self.settings.check_models && timed.answer == Answer::Sat {
+            // A check that comes to no end, or crashes, as CVC4's may, refutes nothing.
+            let is_refuted = matches!(self.ask_reference(script, true, interrupt)?.answer, Answer::InvalidModel(_));
+            return Ok((!is_refuted).then_some(timed.cpu_seconds));
+        }
+        Ok(Some(timed.cpu_seconds))
+    }
+
+    /// Whether more than a look has shown the property of any script.
+    pub(crate) fn has_held(&self) -> bool {
+        self.has_held.load(Ordering::Relaxed)
+    }
+
+    /// The limit of a look at the target, CPU time.
+    pub fn look(&self) -> Duration {
+        let part = self.settings.limit / self.share.load(Ordering::Relaxed).max(1);
+        part.max(self.shortest_look).min(self.settings.limit)
+    }
+}
+
+impl Property for Slow<'_> {
+    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
+        self.meter.unsat_core([self.reference], script, self.settings.limit, interrupt)
+    }
+
+    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+        // The reference is asked first: it always answers soon, or the script is of no use.
+        let Some(seconds) = self.reference_answers(script, rigour, interrupt)? else { return Ok(Judgement::Fails) };
+        let beyond_reference = Duration::from_secs_f64(LEAST_RATIO * seconds).min(SHORTEST_LOOK);
+        let limit = match rigour {
+            Rigour::Look => self.look().max(beyond_reference),
+            Rigour::Whole => self.settings.limit * MARGIN_FIFTHS / 5,
+            Rigour::Input => self.settings.limit,
+        };
+        let question = Question { script, seed: None, limit, check_model: false };
+        let timed = self.run_target(rigour.prover(self.target, interrupt), &question, interrupt)?;
+        if !self.fails(&timed, limit) {
+            return Ok(if timed.answer.is_solved() { Judgement::TargetAnswers } else { Judgement::Fails });
+        }
+        if self.shortest_look < SHORTEST_LOOK {
+            let fitted = Duration::from_secs_f64(2.0 * seconds) + self.shortest_look / 4;
+            self.reference_look.get_or_init(|| fitted.min(self.settings.reference_limit));
+        }
+        match rigour {
+            Rigour::Look => self.unsettled_looks.fetch_add(1, Ordering::Relaxed),
+            Rigour::Whole | Rigour::Input => self.unsettled_looks.swap(0, Ordering::Relaxed),
+        };
+        if let (Rigour::Whole, Some(Robustness { seeds, at_least })) = (rigour, self.settings.robustness)
+            && self.slow_seeds(script, seeds, Some(at_least), interrupt)? < at_least
+        {
+            return Ok(Judgement::Fails);
+        }
+        self.has_held.fetch_or(rigour != Rigour::Look, Ordering::Relaxed);
+        Ok(Judgement::Holds)
+    }
+
+    fn is_provisional(&self) -> bool {
+        true
+    }
+
+    fn is_milestone_due(&self) -> bool {
+        self.look() * self.unsettled_looks.load(Ordering::Relaxed) >= self.settings.limit * LIMITS_BETWEEN_MILESTONES
+    }
+
+    fn distrust(&self) {
+        let halved = self.share.load(Ordering::Relaxed) / 2;
+        self.share.store(halved.max(1), Ordering::Relaxed);
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,91 @@
+//! Why a script is not slow, in words: who answered what, in which time, and where it should have been otherwise.
+
+use std::time::Duration;
+
+use super::Slow;
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::candidate::{REFERENCE_SHARE, is_quick};
+use crate::defects::oracle::prover::Question;
+use crate::defects::reduce::property::Rigour;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::individual::Timed;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::process::Interrupt;
+
+impl Slow<'_> {
+    /// Asks both solvers once more, and says why `script`, which was judged to lack the property, lacks it.
+    ///
+    /// # Errors
+    /// [`OracleError`]
+    pub fn lack(&self, script: &Script, interrupt: &Interrupt) -> Result<String, OracleError> {
+        let limit = self.settings.limit;
+        Ok(match self.lack_within(script, (limit, Rigour::Input), interrupt)? {
+            Ok(timed) => {
+                let Timed { answer, cpu_seconds, .. } = timed;
+                let target = self.target.name();
+                format!(
+                    "{target} is not slow each time: {answer} after {cpu_seconds:.2} s of CPU time, unlike in an \
+                     earlier run"
+                )
+            }
+            Err(lack) => lack,
+        })
+    }
+
+    /// Looks at a script for the first time: why it lacks the property; none if it seems to have it.
+    ///
+    /// # Errors
+    /// [`OracleError`]
+    pub fn lack_at_first_look(&self, script: &Script, interrupt: &Interrupt) -> Result<Option<String>, OracleError> {
+        Ok(self.lack_within(script, (self.look(), Rigour::Look), interrupt)?.err())
+    }
+
+    /// The target's run under a limit, if it is slow; else why it is not, in words.
+    fn lack_within(
+        &self,
+        script: &Script,
+        (limit, rigour): (Duration, Rigour),
+        interrupt: &Interrupt,
+    ) -> Result<Result<Timed, String>, OracleError> {
+        let (target, reference) = (self.target.name(), self.reference.name());
+        let reference_limit = self.settings.reference_limit;
+        let timed = self.run_reference(rigour.prover(self.reference, interrupt), script, false, interrupt)?;
+        if let Some(refusal) = refusal(reference, &timed.answer) {
+            return Ok(Err(refusal));
+        }
+        if !is_quick(&timed, reference_limit * REFERENCE_SHARE) {
+            return Ok(Err(not_quick(reference, &timed, reference_limit.as_secs_f64())));
+        }
+        let question = Question { script, seed: None, limit, check_model: false };
+        let timed = self.run_target(rigour.prover(self.target, interrupt), &question, interrupt)?;
+        if let Some(refusal) = refusal(target, &timed.answer) {
+            return Ok(Err(refusal));
+        }
+        if self.fails(&timed, limit) {
+            return Ok(Ok(timed));
+        }
+        if timed.answer == Answer::Timeout && !self.gives_up {
+            return Ok(Err(format!(
+                "{target} stopped after {:.2} s of CPU time: remove the solver's own time limit, such as the \
+                 script's :timeout",
+                timed.cpu_seconds
+            )));
+        }
+        let (answer, seconds, limit) = (&timed.answer, timed.cpu_seconds, self.settings.limit.as_secs_f64());
+        Ok(Err(format!("{target} is not slow: {answer} after {seconds:.2} s of CPU time (the limit is {limit} s)")))
+    }
+}
+
+/// That the solver of this name does not take the script, if that is what it answers.
+pub fn refusal(solver: &str, answer: &Answer) -> Option<String> {
+    answer.is_refusal().then(|| format!("{solver} does not accept the script: {answer}"))
+}
+
+/// That the reference of this name does not answer within so many seconds.
+pub fn not_quick(reference: &str, timed: &Timed, within: f64) -> String {
+    let Timed { answer, cpu_seconds, .. } = timed;
+    format!(
+        "{reference} is not quick: {answer} after {cpu_seconds:.2} s of CPU time, where it must answer sat or unsat within \
+         {within} s"
+    )
+}

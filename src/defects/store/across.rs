@@ -1,0 +1,49 @@
+//! Which defects of different runs are one cause. `status` and the page both count by this.
+
+use std::path::Path;
+
+use super::signature::Signature;
+use crate::defects::triage::cause::CauseReport;
+
+/// What is compared of a defect.
+#[derive(Debug)]
+pub(crate) struct OfRun<'a> {
+    pub(crate) run: &'a Path,
+    pub(crate) target: &'a str,
+    pub(crate) key: Option<Signature>,
+}
+
+impl From<&CauseReport> for Signature {
+    fn from(cause: &CauseReport) -> Self {
+        Signature {
+            operators: cause.operators.clone(),
+            known_limit: cause.known_limit,
+            theory: cause.theory.clone(),
+            ..Signature::default()
+        }
+    }
+}
+
+/// The positions of each cause's defects, in the order given. Defects of one run are never joined: the run has more evidence.
+pub(crate) fn across_runs(defects: &[OfRun<'_>]) -> Vec<Vec<usize>> {
+    // The most exact keys start the causes, so that the count does not depend on the caller's order.
+    let mut ordered: Vec<(usize, &OfRun<'_>)> = defects.iter().enumerate().collect();
+    ordered.sort_by_key(|(_, it)| (it.key.as_ref().map(|key| (key.operators.len(), key)), it.run));
+    let mut causes: Vec<Vec<usize>> = Vec::new();
+    for (position, defect) in ordered {
+        let is_same = |cause: &&mut Vec<usize>| {
+            let keys = defects[cause[0]].key.as_ref().zip(defect.key.as_ref());
+            cause.iter().all(|&it| defects[it].run != defect.run && defects[it].target == defect.target)
+                && keys.is_some_and(|(one, other)| one.is_cause_of(other))
+        };
+        match causes.iter_mut().find(is_same) {
+            Some(cause) => cause.push(position),
+            None => causes.push(vec![position]),
+        }
+    }
+    for cause in &mut causes {
+        cause.sort_unstable();
+    }
+    causes.sort();
+    causes
+}

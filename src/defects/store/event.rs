@@ -1,0 +1,256 @@
+//! The lines of `defects.jsonl`. A candidate's id is its position among the `found` lines.
+
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+use super::signature::Signature;
+use crate::defects::explain::stacks::Shares;
+use crate::defects::explain::{Growth, Location, WhereTime};
+use crate::defects::known::{self, Trial};
+use crate::defects::matrix::Matrix;
+use crate::defects::oracle::machine::Machine;
+use crate::defects::oracle::performance::{Confirmed, NotConfirmed, Reason, RunRow, Verdict};
+use crate::defects::triage::cause::Culprit;
+use crate::defects::triage::expenses::Expense;
+use crate::defects::triage::overview::Conditions;
+use crate::defects::triage::variants::Variant;
+use crate::fuzzing::config::Config;
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::parser::{ParseOptions, parse, parse_lenient};
+use crate::smt::smtlib::printer::{PrintOptions, print};
+use crate::smt::smtlib::script::Script;
+use crate::solvers::solver::answer::Answer;
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Event {
+    Setting(Box<Setting>),
+    Found(Box<Found>),
+    /// About the candidate with this id. A later fact replaces an earlier one of its kind.
+    Fact(usize, Fact),
+    Spent(Expense),
+    /// Ends the lines of one step, which count together or not at all.
+    Saved,
+}
+
+/// The solvers and limits that the facts hold for.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Setting {
+    pub(crate) conditions: Conditions,
+    /// Tells builds of one name and version apart; `None` where it was not recorded.
+    pub(crate) builds: Option<String>,
+    /// The target's.
+    pub(crate) dialect: Dialect,
+    pub(crate) family: String,
+    /// Whether the reference is another version or build of the target.
+    #[serde(default)]
+    pub(crate) has_versions: bool,
+    pub(crate) machine: Machine,
+}
+
+impl Setting {
+    /// What a run's configuration says of it.
+    pub(crate) fn of_run(config: &Config) -> Self {
+        let conditions = Conditions {
+            target: config.target.clone(),
+            reference: config.reference.clone(),
+            limit_seconds: config.limit.as_secs_f64(),
+            confirm_limit_seconds: config.confirm.limit.as_secs_f64(),
+            known: config.known.clone(),
+        };
+        let dialect = config.resolved.as_ref().map_or(Dialect::SmtLib26, |resolved| resolved.target_dialect);
+        Setting {
+            conditions,
+            builds: None,
+            dialect,
+            family: String::new(),
+            has_versions: false,
+            machine: Machine::this(),
+        }
+    }
+
+    /// Whether the solvers are the same builds, as far as both say.
+    pub(crate) fn has_builds_of(&self, other: &Setting) -> bool {
+        self.builds.as_ref().zip(other.builds.as_ref()).is_none_or(|(ours, theirs)| ours == theirs)
+    }
+
+    /// A script as the target reads it.
+    pub(crate) fn text(&self, script: &Script) -> String {
+        print(script, self.dialect, &PrintOptions::default()).unwrap_or_default()
+    }
+}
+
+/// A script, stored as SMT-LIB 2.6, which spells every operator.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Stored(pub(crate) Script);
+
+impl Serialize for Stored {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        print(&self.0, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default().serialize(serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for Stored {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let (text, options) = (String::deserialize(deserializer)?, ParseOptions { dialect: Some(Dialect::SmtLib26) });
+        let script = parse(&text, "its script", &options).or_else(|_| parse_lenient(&text, "its script", &options));
+        script.map(Stored).map_err(serde::de::Error::custom)
+    }
+}
+
+/// A candidate as it was found.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Found {
+    pub(crate) name: String,
+    pub(crate) path: String,
+    /// The text of its file.
+    pub(crate) text: String,
+    pub(crate) script: Stored,
+    /// The individual and its structural class, which identify its folder in a run.
+    pub(crate) individual: Option<(u32, String)>,
+    /// The candidate of which this is the part that stays slow without that one's cause.
+    pub(crate) part_of: Option<usize>,
+    /// Whether it comes from `--known`. Its cause is not reported.
+    pub(crate) is_known: bool,
+    /// Whether the run that it comes from has confirmed it.
+    pub(crate) confirmed_by_run: bool,
+}
+
+impl Found {
+    pub(crate) fn pattern_name(&self) -> String {
+        self.individual.as_ref().map_or_else(|| self.name.clone(), |(id, _)| format!("individual-{id}"))
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Fact {
+    Dismissed(Dismissal),
+    /// Only the assertions and operators that it needs to be slow.
+    Narrowed(Box<Form>),
+    /// This makes it a witness.
+    Reduced(Box<Reduced>),
+    Generalised(Option<LearnedPattern>),
+    /// The runs of a confirmation of this script that was stopped.
+    Ran(Box<(Stored, Vec<RunRow>)>),
+    Judged(Box<Judgement>),
+    /// The number of the defect that it has confirmed.
+    Numbered(u32),
+    Located(Box<Location>),
+    Explained(Box<Explained>),
+    Bisected(Culprit),
+}
+
+/// Why a candidate is in no defect.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Dismissal {
+    /// The target answers it within the limit.
+    Answered,
+    /// It is quick without the known pattern of this name.
+    Known(String),
+    /// It is the same script as the candidate of this name.
+    SameAs(String),
+    /// It cannot be read, or is not slow, for this reason.
+    Unfit(String),
+    /// This program failed on it.
+    Internal(String),
+}
+
+/// A smaller form of a candidate.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Form {
+    pub(crate) script: Stored,
+    /// `None` if nobody tested what it needs.
+    pub(crate) signature: Option<Signature>,
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Reduced {
+    pub(crate) form: Form,
+    /// Whether the reduction was stopped before its end.
+    pub(crate) unfinished: bool,
+    /// Whether it ended at a small script, and left the last steps to spare time.
+    #[serde(default)]
+    pub(crate) ended_early: bool,
+    /// The nearest relative that the target answers.
+    pub(crate) nearest: Option<Stored>,
+    /// The same with wider bit-vectors, to be confirmed in its place.
+    pub(crate) widened: Option<Stored>,
+    pub(crate) stacks: Shares,
+}
+
+impl Reduced {
+    /// A script that was reduced elsewhere. It is taken to need all its operators.
+    pub(crate) fn imported(script: Script) -> Self {
+        Reduced { form: Form { signature: Some(Signature::of(&script)), script: Stored(script) }, ..Reduced::default() }
+    }
+}
+
+/// A pattern, and on how many of the fresh scripts with it the target is slow.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct LearnedPattern {
+    pub(crate) text: String,
+    pub(crate) slow: u32,
+    pub(crate) tried: u32,
+}
+
+impl From<Trial> for LearnedPattern {
+    fn from(Trial { pattern, slow, tried }: Trial) -> Self {
+        LearnedPattern { text: known::write(&[&pattern]), slow, tried }
+    }
+}
+
+/// A confirmation with the script that it ran, so that a report cannot show another one.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Judgement {
+    pub(crate) script: Stored,
+    /// `None` if a run of format 1 or 2 confirmed it, which kept only the report.
+    pub(crate) verdict: Option<Verdict>,
+    /// The evidence in Markdown, if it is confirmed.
+    pub(crate) report: String,
+}
+
+impl Judgement {
+    pub(crate) fn evidence(&self) -> Option<&Confirmed> {
+        if let Some(Verdict::Confirmed(confirmed)) = &self.verdict { Some(confirmed) } else { None }
+    }
+
+    pub(crate) fn refusal(&self) -> Option<&NotConfirmed> {
+        if let Some(Verdict::NotConfirmed(refusal)) = &self.verdict { Some(refusal) } else { None }
+    }
+
+    /// Whether it is no defect. An unverified answer leaves that open, and so does a run that was starved or killed.
+    pub(crate) fn refutes(&self) -> bool {
+        self.refusal().is_some_and(|refusal| {
+            !matches!(
+                refusal.reason,
+                Reason::Unverified
+                    | Reason::TargetEnds(Answer::Timeout | Answer::Killed)
+                    | Reason::ReferenceNotQuick(Answer::Killed)
+            )
+        })
+    }
+}
+
+/// What makes a report better. The keys are those of `report.json`.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Explained {
+    pub(crate) variants: Vec<Variant>,
+    /// Options with which the target answers.
+    pub(crate) cures: Vec<String>,
+    /// The limit of the variants' runs.
+    pub(crate) limit_seconds: f64,
+    #[serde(deserialize_with = "if_readable")]
+    pub(crate) versions: Option<Matrix>,
+    #[serde(deserialize_with = "if_readable")]
+    pub(crate) where_time_goes: Option<WhereTime>,
+    #[serde(deserialize_with = "if_readable")]
+    pub(crate) growth: Option<Growth>,
+}
+
+/// JSON has no infinite numbers, so a fit with one cannot be read again. It is then measured again.
+fn if_readable<'de, D: Deserializer<'de>, T: DeserializeOwned>(deserializer: D) -> Result<Option<T>, D::Error> {
+    serde_json::Value::deserialize(deserializer).map(|json| serde_json::from_value(json).ok())
+}

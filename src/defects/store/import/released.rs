@@ -1,0 +1,158 @@
+//! Runs and triages that have no store: what their folders and `triage.json` say becomes facts.
+
+use std::fs;
+use std::path::Path;
+
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::add_folder;
+use crate::defects::oracle::performance::{Confirmed, Verdict};
+use crate::defects::reduce::property::Spent;
+use crate::defects::reduce::size::Size;
+use crate::defects::store::entries::Store;
+use crate::defects::store::event::{
+    Dismissal, Event, Explained, Fact, Form, Judgement, LearnedPattern, Reduced, Setting, Stored,
+};
+use crate::defects::store::signature::Signature;
+use crate::defects::store::views::{CLUSTERS, JSON, REPORT};
+use crate::defects::triage::expenses::{Expense, Purpose};
+use crate::defects::triage::report::{Defect, Member};
+use crate::fuzzing::record::format::DefectState;
+use crate::fuzzing::record::{DefectStore, read_confirmation, read_lessons};
+use crate::smt::smtlib::parser::{ParseOptions, parse};
+use crate::smt::smtlib::script::Script;
+use crate::support::storage::{RecordError, names, read_json};
+
+fn script(store: &Store, text: &str) -> Option<Script> {
+    parse(text, "", &ParseOptions { dialect: Some(store.setting().dialect) }).ok()
+}
+
+/// The store of a run that has none. Its confirmed defects keep their numbers.
+pub(super) fn of_run(root: &Path, setting: &Setting) -> Result<Store, RecordError> {
+    let mut store = Store::new(root, Setting { builds: None, ..setting.clone() });
+    let (folders, lessons) = (DefectStore::read(root)?, read_lessons(root)?);
+    let was_triaged = root.join(names::TRIAGE).join(JSON).is_file();
+    for record in folders.all() {
+        let lesson = lessons.iter().rfind(|lesson| lesson.id == record.id && lesson.core.is_some());
+        if record.reason.is_empty() && lesson.is_none() && !was_triaged {
+            continue;
+        }
+        let (id, folder) = (add_folder(&mut store, &folders, record)?, folders.path(record.number));
+        let read = |name: &str| fs::read_to_string(folder.join(name)).ok();
+        let reported = read(names::REDUCED).and_then(|text| script(&store, &text));
+        let core = lesson.and_then(|lesson| script(&store, lesson.core.as_ref()?)).or(reported.clone());
+        let found = store.entries[id].found.script.0.clone();
+        let is_confirmed = record.state == DefectState::Confirmed;
+        if record.state == DefectState::Refuted {
+            store.note(id, Fact::Dismissed(Dismissal::Unfit(record.reason.clone())));
+        } else if core.is_some() || is_confirmed {
+            let unfinished = core.is_none() || lesson.is_some_and(|lesson| lesson.unfinished);
+            let widened = reported.clone().or_else(|| script(&store, lesson?.widened.as_ref()?)).map(Stored);
+            let reduced = Reduced { unfinished, widened, ..Reduced::imported(core.unwrap_or_else(|| found.clone())) };
+            store.note(id, Fact::Reduced(Box::new(reduced)));
+            if let Some(lesson) = lesson {
+                let learned =
+                    lesson.pattern.clone().map(|text| LearnedPattern { text, slow: lesson.slow, tried: lesson.tried });
+                store.note(id, Fact::Generalised(learned));
+            }
+        }
+        if is_confirmed {
+            let (script, report) = (Stored(reported.unwrap_or(found)), evidence_in(&read(REPORT).unwrap_or_default()));
+            store.note(id, Fact::Judged(Box::new(Judgement { script, verdict: None, report })));
+            store.note(id, Fact::Numbered(record.number));
+        }
+        if let Some((ran, runs)) =
+            read_confirmation(&folder)?.and_then(|(text, runs)| Some((script(&store, &text)?, runs)))
+        {
+            store.note(id, Fact::Ran(Box::new((Stored(ran), runs))));
+        }
+    }
+    if !lessons.is_empty() {
+        let spent =
+            Spent { solver_seconds: lessons.iter().map(|lesson| lesson.solver_seconds).sum(), ..Spent::default() };
+        store.append(Event::Spent(Expense { purpose: Purpose::Reductions, spent }));
+    }
+    from_list(&mut store, &root.join(names::TRIAGE));
+    store.group();
+    Ok(store)
+}
+
+/// Takes in what the triage in `folder` says of our candidates, if it had our solvers and limits. What cannot be read is
+/// examined again.
+pub(crate) fn from_list(store: &mut Store, folder: &Path) {
+    let Ok(Some(list)) = read_json::<Value>(&folder.join(JSON)) else { return };
+    // Format 1 has only the defects.
+    let defects = list.as_array().or(list["defects"].as_array()).map_or(&[][..], Vec::as_slice);
+    let ours = store.setting().conditions.clone();
+    // A run's configuration may name a solver without its version.
+    let is =
+        |ours: &str, theirs: &str| theirs == ours || theirs.strip_prefix(ours).is_some_and(|it| it.starts_with('@'));
+    let has_solvers = |json: &Value| {
+        [("target", &ours.target), ("reference", &ours.reference)]
+            .iter()
+            .all(|(role, name)| json[role].as_str().is_some_and(|it| is(name, it)))
+    };
+    let is_ours = has_solvers(&list["conditions"]) && list["conditions"]["limit_seconds"] == ours.limit_seconds;
+    let keeps_numbers = store.last_number() == 0;
+    for json in defects {
+        let Ok(defect) = Defect::deserialize(json) else { continue };
+        let confirmed = Confirmed::deserialize(&json["confirmed"]).ok().filter(|it| {
+            let limits = [it.settings.search_limit, it.settings.confirm_limit].map(|limit| limit.as_secs_f64());
+            has_solvers(&json["confirmed"]) && limits == [ours.limit_seconds, ours.confirm_limit_seconds]
+        });
+        let Some(reported) = script(store, &defect.instance).filter(|_| is_ours || confirmed.is_some()) else {
+            continue;
+        };
+        let ids: Vec<_> = defect
+            .members
+            .iter()
+            .enumerate()
+            .map(|(place, it)| from_member(store, it, &reported, place == 0))
+            .collect();
+        let Some(&Some(id)) = ids.first() else { continue };
+        if let Some(pattern) = defect.pattern {
+            let learned = LearnedPattern { text: pattern.text, slow: pattern.slow, tried: pattern.tried };
+            store.note(id, Fact::Generalised(Some(learned)));
+        }
+        let report = fs::read_to_string(folder.join(CLUSTERS).join(format!("{:03}", defect.number)).join(REPORT));
+        let (Some(confirmed), Ok(report)) = (confirmed, report) else { continue };
+        let verdict = Some(Verdict::Confirmed(Box::new(confirmed)));
+        store.note(
+            id,
+            Fact::Judged(Box::new(Judgement { script: Stored(reported), verdict, report: evidence_in(&report) })),
+        );
+        if keeps_numbers {
+            store.note(id, Fact::Numbered(defect.number as u32));
+        }
+        if let Some(explained) = Explained::deserialize(json).ok().filter(|it| !it.variants.is_empty()) {
+            store.note(id, Fact::Explained(Box::new(explained)));
+        }
+    }
+}
+
+/// Notes the form that a member had, and returns our candidate that it is.
+fn from_member(store: &mut Store, member: &Member, reported: &Script, is_first: bool) -> Option<usize> {
+    let dialect = store.setting().dialect;
+    let id = store.entries.iter().position(|it| {
+        it.found.name == member.name && it.dismissed.is_none() && Size::of(&it.found.script.0, dialect) == member.found
+    })?;
+    let reduced =
+        member.text.as_ref().and_then(|text| script(store, text)).or_else(|| is_first.then(|| reported.clone()));
+    let fact = match reduced {
+        Some(script) => Fact::Reduced(Box::new(Reduced { unfinished: member.unfinished, ..Reduced::imported(script) })),
+        None => Fact::Narrowed(Box::new(Form {
+            script: store.entries[id].found.script.clone(),
+            signature: Some(Signature::of(reported)),
+        })),
+    };
+    store.note(id, fact);
+    Some(id)
+}
+
+/// A report up to the end of its evidence, whose last section is on the seeds.
+fn evidence_in(report: &str) -> String {
+    let seeds = report.find("\n## Random seeds").map_or(report.len(), |start| start + 1);
+    let ends = ["\n## ", "\nProbably the same as "].map(|mark| report[seeds..].find(mark));
+    report[..ends.into_iter().flatten().min().map_or(report.len(), |end| seeds + end)].to_owned()
+}

@@ -1,0 +1,100 @@
+//! How the budget is divided: which steps may begin now.
+
+use super::entries::Store;
+use super::steps::Step;
+
+/// While a search runs, candidates of new causes may take this share of the solver time.
+const NEW_CAUSES: f64 = 0.75;
+/// Doubtful attributions are checked while learning takes less than this share, and all others below the second.
+const DOUBTFUL: f64 = 0.6;
+const SPARE: f64 = 0.1;
+/// A reduction pauses after so many limits, or this share of what is left of the budget.
+const REDUCTION_LIMITS: f64 = 15.0;
+const REDUCTION_SHARE: f64 = 0.6;
+
+/// What may be done now.
+#[derive(Clone, Debug)]
+pub(crate) struct Plan {
+    pub(super) steps: Vec<Step>,
+    /// CPU seconds after which a reduction ends.
+    pub(super) most_seconds: f64,
+    /// CPU seconds that are left of the budget.
+    pub(super) left: f64,
+    /// CPU seconds of narrowing after which a reduction comes first.
+    pub(super) narrowing: f64,
+}
+
+/// Where a run stands.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Searched {
+    /// CPU seconds of its evaluations.
+    pub(crate) seconds: f64,
+    /// Whether it learns from its candidates now.
+    pub(crate) learns: bool,
+    /// Whether its share for confirmations lasts.
+    pub(crate) confirms: bool,
+}
+
+impl Plan {
+    /// Between two generations.
+    pub(crate) fn of_search(store: &Store, Searched { seconds, learns, confirms }: Searched) -> Self {
+        let share = store.learning_seconds() / (store.learning_seconds() + seconds).max(f64::MIN_POSITIVE);
+        let is_first = store.causes().next().is_none();
+        let reduces = if learns { is_first || share < NEW_CAUSES } else { confirms };
+        let has_spare =
+            if learns { share < DOUBTFUL && seconds > longest_reduction(store) } else { is_first && confirms };
+        let allowed = [
+            (Step::Confirm, confirms),
+            (Step::Locate, true),
+            (Step::Generalise, learns),
+            (Step::Narrow, reduces),
+            (Step::Reduce, reduces),
+            (Step::ReduceVague, has_spare || (is_first && reduces && seconds > longest_reduction(store) / 3.0)),
+            (Step::Check, learns && has_spare),
+            (Step::CheckAny, learns && share < SPARE),
+        ];
+        let steps = allowed.into_iter().filter_map(|(step, is_allowed)| is_allowed.then_some(step)).collect();
+        Plan {
+            steps,
+            most_seconds: longest_reduction(store),
+            left: f64::INFINITY,
+            narrowing: longest_reduction(store) / 5.0,
+        }
+    }
+
+    /// In a triage that has `left` CPU seconds, if it has a budget. `further` are the steps beyond counting the defects.
+    pub(crate) fn of_triage(store: &Store, left: Option<f64>, further: &[Step]) -> Self {
+        let confirmation = store.setting().conditions.confirm_limit_seconds;
+        // A report without any confirmation is of no use, so the first one may exceed the budget.
+        let is_first = !further.is_empty() && store.entries().iter().all(|entry| entry.judged.is_none());
+        let is_affordable = |step: &Step| match (step, left) {
+            (_, None) => true,
+            (Step::Confirm, Some(left)) => is_first || left >= confirmation,
+            (Step::Repeat | Step::FinishSmall, Some(left)) => left >= 5.0 * confirmation,
+            (_, Some(left)) => left > 0.0,
+        };
+        let all = [Step::Confirm, Step::Narrow, Step::Reduce, Step::ReduceVague, Step::Check]
+            .into_iter()
+            .chain(further.iter().copied());
+        let (most_seconds, steps) = (longest_reduction(store), all.filter(is_affordable).collect());
+        let left = left.unwrap_or(f64::INFINITY);
+        Plan { steps, most_seconds, left, narrowing: most_seconds.min(left / 4.0) }
+    }
+
+    /// For how many candidates the budget pays a step at once, and the CPU seconds after which the reduction of each ends.
+    pub(super) fn batch(&self, store: &Store, step: Step, wanted: usize) -> (usize, f64) {
+        let confirmation = store.setting().conditions.confirm_limit_seconds;
+        let cost = if step == Step::Repeat { 5.0 * confirmation } else { confirmation };
+        let count = wanted.min((self.left / cost) as usize).max(1);
+        let most = match step {
+            Step::Finish => f64::INFINITY,
+            Step::Check => self.most_seconds / 5.0,
+            _ => self.most_seconds,
+        };
+        (count, most.min(REDUCTION_SHARE * self.left / count as f64))
+    }
+}
+
+fn longest_reduction(store: &Store) -> f64 {
+    REDUCTION_LIMITS * store.setting().conditions.limit_seconds.max(1.0)
+}

@@ -1,0 +1,107 @@
+//! Scripts that aim at lost rewrites. Where another version of the target simplifies a term differently, a probe asserts that
+//! the term and the reference's result differ in some context. The reference refutes that by rewriting; the target has to search.
+
+mod contexts;
+
+use std::collections::BTreeMap;
+
+use rustc_hash::FxHashMap;
+
+use super::entries::Store;
+use super::event::Event;
+use super::examine::{Examine, Work};
+use super::masking::{declarations, without_cause};
+use crate::defects::oracle::OracleError;
+use crate::defects::triage::expenses::{Expense, Purpose};
+use crate::smt::operator::crossover::conjoined;
+use crate::smt::operator::declarations::{fresh_variable, taken_names, tidy};
+use crate::smt::smtlib::script::{Command, Script};
+use crate::smt::smtlib::sort::Sort;
+use crate::smt::smtlib::term::TermId;
+use crate::solvers::solver::process::Interrupt;
+use crate::support::random::{FuzzRng, below};
+
+/// Questions before one generation: so many in any case, and so many until there is a difference.
+const LEAST_QUESTIONS: usize = 6;
+const MOST_QUESTIONS: usize = 40;
+/// Most of a question's time is the solver's start, so it has the terms of up to so many fresh scripts.
+const SCRIPTS_PER_QUESTION: usize = 8;
+/// Each subterm is written out, so a question grows with the square of the script.
+pub(super) const MOST_TOKENS: u64 = 400;
+/// Probes of one operator in one generation, and of all.
+const PER_OPERATOR: usize = 3;
+pub(crate) const MOST_PROBES: u32 = 18;
+/// Comparing may take so many CPU seconds, and then this share of the search.
+const FIRST_SECONDS: f64 = 20.0;
+const SHARE: f64 = 0.03;
+/// It takes these before any share applies.
+const AT_ONCE_SECONDS: f64 = 1.0;
+
+/// The probes for the next generation of a search whose evaluations took `searched` CPU seconds. `first_share` of those
+/// paces the first seconds of comparing.
+pub(crate) fn probes(
+    (store, searched, first_share): (&mut Store, f64, f64),
+    examiner: &dyn Examine,
+    (fresh, rng): (&dyn Fn(&mut FuzzRng) -> Script, &mut FuzzRng),
+    interrupt: &Interrupt,
+) -> Result<Vec<Script>, OracleError> {
+    let spent =
+        store.spent().iter().find(|it| it.purpose == Purpose::FirstLooks).map_or(0.0, |it| it.spent.solver_seconds);
+    let allowed = (AT_ONCE_SECONDS + first_share * searched).min(FIRST_SECONDS + SHARE * searched);
+    if !examiner.compares_rewrites() || spent > allowed {
+        return Ok(Vec::new());
+    }
+    let (work, avoided) = (Work::new(&[], f64::INFINITY, interrupt), store.avoided());
+    let mut by_operator: BTreeMap<&str, Vec<Script>> = BTreeMap::new();
+    for asked in 0..MOST_QUESTIONS {
+        if asked >= LEAST_QUESTIONS && (!by_operator.is_empty() || spent + work.meter.spent().solver_seconds > allowed)
+        {
+            break;
+        }
+        let script = (1..SCRIPTS_PER_QUESTION).fold(fresh(rng), |all, _| {
+            let more = fresh(rng);
+            let fits = more.logic() == all.logic() && all.tokens() + more.tokens() <= MOST_TOKENS;
+            if fits { conjoined(&all, &more) } else { all }
+        });
+        for (operator, probe) in examiner.probes(&without_cause(&script, &avoided).unwrap_or(script), &work)? {
+            by_operator.entry(operator).or_default().push(probe);
+        }
+    }
+    store.append(Event::Spent(Expense { purpose: Purpose::FirstLooks, spent: work.meter.spent() }));
+    by_operator.retain(|operator, _| !store.settled().any(|key| key.missing_rewrites.iter().eq([operator])));
+    let mut probes = Vec::new();
+    for _ in 0..PER_OPERATOR {
+        let left = by_operator.values_mut().filter(|scripts| !scripts.is_empty());
+        probes.extend(left.map(|scripts| scripts.swap_remove(below(rng, scripts.len()))));
+    }
+    probes.truncate(MOST_PROBES as usize);
+    probes.sort_by_key(Script::tokens);
+    Ok(probes)
+}
+
+/// The probes of some rewrites. Outside strings no context is costly for sure, so the terms around them in the script serve too.
+pub(super) fn of_rewrite(script: &Script, results: &FxHashMap<TermId, TermId>) -> Vec<Script> {
+    let (mut base, mut taken, mut pairs) = (declarations(script), taken_names(script), Vec::new());
+    let is_of_strings = results.keys().all(|&term| contexts::sort_around(&script.terms, term) == Sort::STRING);
+    for term in script.terms.subterms(script.assertions()).filter(|&term| script.terms.is_closed(term)) {
+        let other = base.terms.substitute(term, |_, it| results.get(&it).copied());
+        if other == term {
+            continue;
+        }
+        pairs.extend((!is_of_strings && script.terms.sort(term) != Sort::REGLAN).then_some((term, other)));
+        if results.contains_key(&term) {
+            let sort = contexts::sort_around(&script.terms, term);
+            let variables = std::array::from_fn(|_| fresh_variable(&mut base, &mut taken, sort));
+            let [ones, others] = [term, other].map(|it| contexts::around(&mut base.terms, it, variables));
+            pairs.extend(ones.into_iter().zip(others));
+        }
+    }
+    let probe = |(term, other)| {
+        let mut probe = base.clone();
+        let root = probe.terms.applied("distinct", &[term, other])?;
+        probe.commands.extend([Command::Assert(root), Command::CheckSat]);
+        tidy(&mut probe);
+        Some(probe.compacted())
+    };
+    pairs.into_iter().filter_map(probe).collect()
+}

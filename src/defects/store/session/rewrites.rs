@@ -1,0 +1,205 @@
+//! Rewrites that the target lacks and another version of it has. Both are asked to `simplify` each subterm. A difference is a
+//! cause if the target is quick on the script with the reference's result.
+
+use std::collections::BTreeMap;
+use std::fmt::Write;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use super::narrowing::IsSlow;
+use super::{SHORTEST_SHORT, Session};
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::store::examine::{Examine, Work};
+use crate::defects::store::masking::{declarations, hidden, replaced};
+use crate::defects::store::probes::{MOST_TOKENS, of_rewrite};
+use crate::defects::store::signature::{Operators, operator_of};
+use crate::smt::operator::normal::{Opening, opened};
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::parser::{ParseOptions, parse};
+use crate::smt::smtlib::printer::{PrintOptions, print, print_term};
+use crate::smt::smtlib::script::Script;
+use crate::smt::smtlib::term::{Head, TermId};
+use crate::solvers::evaluate::runtime::ran_out;
+use crate::solvers::evaluate::written::text_for;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::process::Limits;
+
+/// Differences that are tested in one script.
+const MOST_TESTS: usize = 8;
+/// Printed behind each result.
+const END: &str = "end-of-term";
+
+/// The innermost terms that are simplified differently, by operator, each with the reference's result.
+type Differences = BTreeMap<&'static str, Vec<(TermId, String)>>;
+
+impl Session {
+    /// The operators whose rewrite makes the script quick, and the script with the reference's other rewrites applied.
+    pub(super) fn missing_rewrites(
+        &self,
+        mut script: Script,
+        is_slow: IsSlow<'_>,
+        work: &Work<'_>,
+    ) -> Result<(Script, Operators), OracleError> {
+        let dialect = self.references.dialect();
+        let (mut differences, mut missing) = (self.differences(&script, work)?, Operators::new());
+        for _ in 0..MOST_TESTS {
+            let Some((operator, terms)) = differences.pop_first() else { break };
+            let Some(rewritten) = with_results(&script, &terms, dialect)
+                .map(|(it, by)| replaced(it, &by))
+                .filter(|it| *it != script.compacted())
+            else {
+                continue;
+            };
+            if is_slow(&rewritten)? {
+                (differences, missing) = (self.differences(&rewritten, work)?, Operators::new());
+                script = rewritten;
+            } else {
+                missing.insert(operator.to_owned());
+            }
+        }
+        Ok((script, missing))
+    }
+
+    /// Whether the reference is slow too if it cannot apply this one rewrite. If it stays quick, the script also needs something
+    /// else that the target lacks.
+    pub(super) fn is_sufficient(
+        &self,
+        script: &Script,
+        missing: &Operators,
+        work: &Work<'_>,
+    ) -> Result<bool, OracleError> {
+        let only = missing.first().filter(|_| missing.len() == 1);
+        let Some(script) = only.and_then(|operator| hidden(script, operator)) else { return Ok(false) };
+        let question = Question {
+            script: &script,
+            seed: None,
+            limit: (self.short_limit() / 2).max(SHORTEST_SHORT),
+            check_model: false,
+        };
+        let timed = self
+            .references
+            .screening(work.interrupt)
+            .named(self.references.name())
+            .prover()
+            .ask(&question, work.interrupt)?
+            .timed;
+        work.meter.add(&timed, false);
+        Ok(ran_out(&timed, question.limit))
+    }
+
+    /// The probes of each difference in a script.
+    pub(super) fn probes_of(
+        &self,
+        script: &Script,
+        work: &Work<'_>,
+    ) -> Result<Vec<(&'static str, Script)>, OracleError> {
+        let mut probes = Vec::new();
+        for (operator, results) in self.differences(script, work)? {
+            for (both, by) in results.chunks(1).filter_map(|it| with_results(script, it, self.references.dialect())) {
+                probes.extend(of_rewrite(&both, &by).into_iter().map(|probe| (operator, probe)));
+            }
+        }
+        Ok(probes)
+    }
+
+    /// One term for each of these missing rewrites, with what the target and the reference simplify it to.
+    pub(super) fn examples(
+        &self,
+        script: &Script,
+        missing: &Operators,
+        work: &Work<'_>,
+    ) -> Result<Vec<[String; 3]>, OracleError> {
+        let mut examples = Vec::new();
+        for (_, mut terms) in self.differences(script, work)?.into_iter().filter(|(it, _)| missing.contains(*it)) {
+            let (term, theirs) = terms.swap_remove(0);
+            let ours = self.simplified(self.target.solver(), script, &[term], work)?.pop();
+            let text = print_term(&script.terms, term, self.setting.dialect).ok();
+            examples.extend(text.zip(ours).map(|(text, ours)| [text, ours, theirs]));
+        }
+        Ok(examples)
+    }
+
+    pub(super) fn differing_operators(&self, script: &Script, work: &Work<'_>) -> Result<Operators, OracleError> {
+        Ok(self.differences(script, work)?.into_keys().map(str::to_owned).collect())
+    }
+
+    fn differences(&self, script: &Script, work: &Work<'_>) -> Result<Differences, OracleError> {
+        let mut differences = Differences::new();
+        let target = self.target.screening(work.interrupt).solver();
+        let reference = self.references.screening(work.interrupt).first().filter(|_| self.compares_rewrites());
+        let Some(reference) = reference.filter(|_| script.tokens() <= MOST_TOKENS) else { return Ok(differences) };
+        let terms = &script.terms;
+        let is_application = |&term: &TermId| terms.is_closed(term) && !terms.arguments(term).is_empty();
+        let asked: Vec<TermId> = terms.subterms(script.assertions()).filter(is_application).collect();
+        let [ours, theirs] = [target, reference].map(|solver| self.simplified(solver, script, &asked, work));
+        let mut differing = FxHashSet::default();
+        for ((&term, ours), theirs) in asked.iter().zip(ours?).zip(theirs?) {
+            if terms.arguments(term).iter().any(|argument| differing.contains(argument)) {
+                differing.insert(term);
+            } else if let Some(operator) = operator_of(terms, term).filter(|_| words(&ours) != words(&theirs)) {
+                differing.insert(term);
+                differences.entry(operator).or_default().push((term, theirs));
+            }
+        }
+        Ok(differences)
+    }
+
+    /// What a solver makes of each term; nothing if it refuses any.
+    fn simplified(
+        &self,
+        solver: &Solver,
+        script: &Script,
+        terms: &[TermId],
+        work: &Work<'_>,
+    ) -> Result<Vec<String>, OracleError> {
+        let Ok(mut text) = text_for(&declarations(script), solver) else { return Ok(Vec::new()) };
+        for &term in terms {
+            let Ok(term) = print_term(&script.terms, term, solver.profile.dialect) else { return Ok(Vec::new()) };
+            let _ = writeln!(text, "(simplify {term})\n(echo \"{END}\")");
+        }
+        let (answer, run) = solver.solve(&text, &Limits::cpu(self.short_limit().as_secs_f64()), work.interrupt)?;
+        work.meter.charge(run.cpu_seconds);
+        if answer == Answer::Interrupted {
+            return Err(OracleError::Interrupted);
+        }
+        // cvc5 echoes the quotes too.
+        let output = run.stdout_text().replace(&format!("\"{END}\""), END);
+        let mut results: Vec<String> = output.split(END).map(|result| result.trim().to_owned()).collect();
+        results.pop();
+        let is_whole = results.len() == terms.len() && !results.iter().any(|result| result.contains("(error "));
+        Ok(if is_whole { results } else { Vec::new() })
+    }
+}
+
+/// The words of a term in any order: solvers order arguments by internal numbers, which differ between versions.
+fn words(term: &str) -> Vec<&str> {
+    let mut words: Vec<&str> =
+        term.split(|c: char| c.is_whitespace() || "()".contains(c)).filter(|it| !it.is_empty()).collect();
+    words.sort_unstable();
+    words
+}
+
+/// The script with the results among its terms, and which replaces which; `None` if one has a symbol that is internal to the solver.
+fn with_results(
+    script: &Script,
+    results: &[(TermId, String)],
+    dialect: Dialect,
+) -> Option<(Script, FxHashMap<TermId, TermId>)> {
+    let declared = print(&declarations(script), dialect, &PrintOptions::default()).ok()?;
+    let (mut script, mut by) = (script.clone(), FxHashMap::default());
+    for (term, result) in results {
+        let text = format!("{declared}(assert (= {result} {result}))");
+        let read = opened(&parse(&text, "simplify", &ParseOptions { dialect: Some(dialect) }).ok()?, &[Opening::Lets])?;
+        let result = *read.terms.arguments(read.assertions().next()?).first()?;
+        let is_plain = |term| matches!(read.terms.head(term), Head::Literal(_) | Head::Operator(_) | Head::Constant(_));
+        if read.terms.sort(result) != script.terms.sort(*term)
+            || !read.terms.subterms([result].into_iter()).all(is_plain)
+        {
+            return None;
+        }
+        by.insert(*term, script.terms.import(&read.terms, result));
+    }
+    Some((script, by))
+}

@@ -1,0 +1,200 @@
+//! What a script needs to be slow, whatever its literals and names are: operators, and rewrites that the target lacks.
+
+use std::collections::BTreeSet;
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use super::theory::theory_of;
+use crate::smt::smtlib::parser::{ParseOptions, parse};
+use crate::smt::smtlib::script::{Command, Script};
+use crate::smt::smtlib::term::{Head, TermId, Terms};
+use crate::support::markdown::code;
+
+pub(crate) type Operators = BTreeSet<String>;
+
+/// Operators that nearly every script of a theory has. They name a cause only where it needs no other.
+const BASIC: [&str; 19] = [
+    "str.++",
+    "str.len",
+    "seq.++",
+    "seq.len",
+    "seq.unit",
+    "select",
+    "store",
+    "bvadd",
+    "bvsub",
+    "bvneg",
+    "bvnot",
+    "concat",
+    "extract",
+    "zero_extend",
+    "sign_extend",
+    "bvult",
+    "+",
+    "-",
+    "<",
+];
+const CONNECTIVES: [&str; 11] = ["not", "and", "or", "=>", "xor", "ite", "=", "distinct", "true", "false", "bvcomp"];
+/// A script needs some predicate, so one of these may be in it only to hold the function that is the cause.
+const PREDICATES: [&str; 5] = ["str.contains", "str.prefixof", "str.suffixof", "str.<", "str.in_re"];
+const NONLINEAR_BITS: [&str; 6] = ["bvmul", "bvudiv", "bvurem", "bvsdiv", "bvsrem", "bvsmod"];
+/// Operators, and those that solvers define by them.
+const DEFINING: [(&str, &[&str]); 4] = [
+    ("str.contains", &["str.indexof", "str.replace", "str.replace_all", "seq.last_indexof"]),
+    ("str.prefixof", &["str.<", "str.contains"]),
+    ("str.substr", &["str.at", "str.prefixof", "str.suffixof", "str.contains"]),
+    ("str.to_int", &["str.from_int"]),
+];
+/// From this width on, those are hard for every solver that bit-blasts.
+const WIDE: u32 = 8;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about a script")]
+pub(crate) struct Signature {
+    pub(crate) operators: Operators,
+    /// The operators of terms that only the reference simplifies, where the target is quick on the simplified script.
+    pub(crate) missing_rewrites: Operators,
+    /// Whether the one missing rewrite is all that it needs: the reference is slow too where it cannot apply that.
+    pub(crate) sufficient: bool,
+    /// Whether the reference is another version of the target.
+    pub(crate) regression: bool,
+    /// Whether it needs a wide multiplication or division.
+    pub(crate) known_limit: bool,
+    /// Whether the target says `unknown` at once, instead of being slow.
+    pub(crate) gives_up: bool,
+    /// Empty where it was not recorded.
+    pub(crate) theory: String,
+}
+
+/// The operator of a term. Operators that solvers handle in one place have one name.
+pub(super) fn operator_of(terms: &Terms, term: TermId) -> Option<&'static str> {
+    let Head::Operator(operator) = terms.head(term) else { return None };
+    let is_literal = |term: TermId| matches!(terms.head(term), Head::Literal(_));
+    let is_number = |term| {
+        is_literal(term)
+            || matches!((terms.head(term), terms.arguments(term)), (Head::Operator(op), &[it]) if op.name() == "-" && is_literal(it))
+    };
+    Some(match operator.name() {
+        "str.<=" => "str.<",
+        "<=" | ">" | ">=" => "<",
+        "distinct" => "=",
+        "bvule" | "bvugt" | "bvuge" | "bvslt" | "bvsle" | "bvsgt" | "bvsge" => "bvult",
+        "*" if terms.arguments(term).iter().filter(|&&factor| !is_number(factor)).count() < 2 => "+",
+        name if name.starts_with("re.") || name == "str.to_re" => "str.in_re",
+        name => name,
+    })
+}
+
+/// Whether an operator tells something about a cause.
+pub(super) fn is_specific(operator: &str) -> bool {
+    !BASIC.contains(&operator) && !CONNECTIVES.contains(&operator)
+}
+
+pub(super) fn applications(script: &Script) -> impl Iterator<Item = (TermId, &'static str)> {
+    let roots = script.commands.iter().flat_map(Command::terms);
+    script.terms.subterms(roots).filter_map(|term| Some((term, operator_of(&script.terms, term)?)))
+}
+
+impl Signature {
+    /// That of a script which needs all its operators.
+    pub(crate) fn of(script: &Script) -> Self {
+        let all: BTreeSet<&str> = applications(script).map(|(_, name)| name).collect();
+        let mut operators: Operators = all.iter().filter(|name| is_specific(name)).map(|&name| name.into()).collect();
+        if operators.is_empty() {
+            operators.extend(BASIC.into_iter().find(|name| all.contains(name)).map(str::to_owned));
+        }
+        let is_wide = |term| script.terms.sort(term).width().is_some_and(|width| width >= WIDE);
+        let known_limit = applications(script).any(|(term, name)| NONLINEAR_BITS.contains(&name) && is_wide(term));
+        Signature { operators, known_limit, theory: theory_of(script).to_owned(), ..Signature::default() }
+    }
+
+    /// What all witnesses of a cause with this first witness must share.
+    pub(crate) fn key(&self) -> Self {
+        let operators = if self.missing_rewrites.is_empty() { &self.operators } else { &self.missing_rewrites }.clone();
+        Signature { operators, ..self.clone() }
+    }
+
+    /// Whether a solver meets this operator in a script of this signature, or in the definitions of its operators.
+    pub(super) fn leads_to(&self, operator: &str) -> bool {
+        let mut defined = DEFINING.iter().filter(|(by, _)| *by == operator).flat_map(|(_, defined)| *defined);
+        !is_specific(operator) || self.operators.contains(operator) || defined.any(|it| self.operators.contains(*it))
+    }
+
+    /// Whether the two are about different theories. A missing rewrite shows in all.
+    pub(super) fn is_apart_from(&self, other: &Signature) -> bool {
+        self.theory != other.theory
+            && [self, other].iter().all(|it| !it.theory.is_empty() && it.missing_rewrites.is_empty())
+    }
+
+    /// Whether its theory says more about the cause than its operators do.
+    pub(super) fn has_few_operators(&self) -> bool {
+        !["", "strings", "bit-vectors"].contains(&self.theory.as_str())
+    }
+
+    pub(super) fn has_function(&self) -> bool {
+        self.operators.iter().any(|name| !PREDICATES.contains(&name.as_str()))
+    }
+
+    /// Whether a search will likely find a better witness: it has many operators, or needs more than its missing rewrite.
+    pub(super) fn is_vague(&self) -> bool {
+        !self.known_limit && !self.sufficient && (self.operators.len() > 2 || !self.missing_rewrites.is_empty())
+    }
+
+    /// Keeps only the operators of a pattern, which is slow in fresh scripts without the others.
+    pub(super) fn restrict_to(&mut self, pattern: &str) {
+        let script = parse(pattern, "", &ParseOptions::default()).unwrap_or_default();
+        let shared = &Signature::of(&script).operators & &self.operators;
+        if !shared.is_empty() {
+            self.operators = shared;
+        }
+    }
+
+    /// Whether the keys of two runs name one cause.
+    pub(crate) fn is_cause_of(&self, other: &Signature) -> bool {
+        let within = |one: &Operators, other| !one.is_empty() && one.is_subset(other);
+        (self.known_limit && other.known_limit)
+            || (!self.is_apart_from(other)
+                && (within(&self.operators, &other.operators) || within(&other.operators, &self.operators)))
+    }
+
+    /// Orders signatures by how exactly they point at one cause, the most exact first.
+    pub(crate) fn vagueness(&self) -> (bool, bool, usize, usize) {
+        (!self.sufficient, self.missing_rewrites.is_empty(), self.missing_rewrites.len(), self.operators.len())
+    }
+
+    /// The sets of operators that a script without this cause does not have.
+    pub(super) fn avoided(&self) -> Vec<Operators> {
+        if self.known_limit {
+            return NONLINEAR_BITS.iter().map(|&name| Operators::from([name.into()])).collect();
+        }
+        Vec::from_iter(self.operators.iter().all(|name| is_specific(name)).then(|| self.operators.clone()))
+    }
+}
+
+/// Operators as Markdown.
+pub(super) fn listed(operators: &Operators) -> String {
+    operators.iter().map(|name| code(name)).collect::<Vec<_>>().join(" and ")
+}
+
+impl fmt::Display for Signature {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match () {
+            () if self.known_limit => f.write_str("wide multiplication or division (a known limit)"),
+            () if !self.missing_rewrites.is_empty() => {
+                write!(f, "a missing rewrite of {}", listed(&self.missing_rewrites))
+            }
+            () if self.has_few_operators() => {
+                let operators = if self.operators.is_empty() {
+                    String::new()
+                } else {
+                    format!(" with {}", listed(&self.operators))
+                };
+                write!(f, "{}{operators}", self.theory.replace('-', " "))
+            }
+            () if self.operators.is_empty() => f.write_str("no particular operator"),
+            () => f.write_str(&listed(&self.operators)),
+        }
+    }
+}

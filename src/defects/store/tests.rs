@@ -1,0 +1,264 @@
+//! The store, the grouping and the views. `tests/integration/causes.rs` has them on real solvers.
+
+use std::fs;
+use std::path::Path;
+
+use proptest::prelude::*;
+
+use super::event::Judgement;
+use super::masking::hidden;
+use super::views::List;
+use super::*;
+use crate::fuzzing::config::{Config, Settings};
+use crate::fuzzing::record::format::{DefectRecord, DefectState};
+use crate::fuzzing::record::{SearchRuns, open_defects};
+use crate::smt::smtlib::parser::{ParseOptions, parse};
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::individual::Timed;
+
+const AT: &str = r#"(= (str.at a n) "x")"#;
+const NUMBER: &str = "(= (str.from_int n) a)";
+const BOTH: &str = "(= (str.at a n) (str.from_int n))";
+const PRODUCT: &str = "(= (bvmul v v) v)";
+const ATOMS: [&str; 7] = [AT, NUMBER, BOTH, PRODUCT, "(bvult (bvurem v v) v)", "(str.< a a)", r#"(str.<= "b" a)"#];
+
+fn script(atom: &str) -> Script {
+    let text = format!(
+        "(declare-const a String)(declare-const n Int)(declare-const v (_ BitVec 64))(assert {atom})(check-sat)"
+    );
+    parse(&text, "test", &ParseOptions::default()).expect("a script")
+}
+
+fn empty(folder: &Path) -> Store {
+    Store::new(folder, Setting::of_run(&Config::resolve(Settings::default()).expect("defaults")))
+}
+
+fn witness(store: &mut Store, atom: &str, change: impl FnOnce(&mut Reduced)) -> usize {
+    let id =
+        store.add(Found { name: atom.into(), text: atom.into(), script: Stored(script(atom)), ..Found::default() });
+    let mut reduced = Reduced::imported(script(atom));
+    change(&mut reduced);
+    store.note(id, Fact::Reduced(Box::new(reduced)));
+    store.group();
+    id
+}
+
+fn confirm(store: &mut Store, id: usize) {
+    let script = Stored(store.entries[id].script().clone());
+    store.note(id, Fact::Judged(Box::new(Judgement { script, verdict: None, report: "# Slow\n".into() })));
+    store.group();
+}
+
+fn of(atoms: &[&str]) -> Store {
+    let mut store = empty(Path::new(""));
+    for atom in atoms {
+        let id = witness(&mut store, atom, |_| {});
+        confirm(&mut store, id);
+    }
+    store
+}
+
+fn groups(store: &Store) -> Vec<Vec<usize>> {
+    let mut groups: Vec<Vec<usize>> = store.causes().map(|cause| cause.members().map(|(id, _)| id).collect()).collect();
+    for group in &mut groups {
+        group.sort_unstable();
+    }
+    groups.sort();
+    groups
+}
+
+proptest! {
+    #[test]
+    fn in_any_order_each_witness_has_one_cause_and_a_vague_one_joins_no_two(atoms in Just(ATOMS).prop_shuffle()) {
+        let store = of(&atoms);
+        prop_assert_eq!((store.defects().count(), groups(&store).concat().len()), (4, ATOMS.len()));
+        let numbers: std::collections::BTreeSet<_> = store.defects().filter_map(|cause| cause.number).collect();
+        prop_assert_eq!(numbers.len(), 4);
+    }
+}
+
+#[test]
+fn a_known_limit_keeps_its_number_and_comes_last() {
+    insta::assert_snapshot!(List::of(&of(&[PRODUCT, ATOMS[4], BOTH, AT]), None).markdown(), @r#"
+    # 2 distinct defects in 4 instances: 2 confirmed
+
+    | defect | class | times slower | instances | cause | stuck in | assertions |
+    | ---: | --- | ---: | ---: | --- | --- | --- |
+    | 002 | by the run | - | 2 | `str.at` | - | `(assert (= (str.at a n) "x"))` |
+    | 001 | by the run | - | 2 | wide multiplication or division (a known limit) | - | `(assert (= (bvmul v v) v))` |
+    "#);
+}
+
+#[test]
+fn a_witness_whose_literal_shrinks_is_confirmed_again() {
+    let long = AT.replace('x', "xyz");
+    let mut store = of(&[&long]);
+    for (atom, is_old) in [(&long[..], false), (AT, true)] {
+        store.note(0, Fact::Reduced(Box::new(Reduced::imported(script(atom)))));
+        assert_eq!(store.entries[0].is_judgement_old, is_old);
+    }
+}
+
+#[test]
+fn a_missing_rewrite_decides_before_the_operators() {
+    let mut store = empty(Path::new(""));
+    let lacking = |name: &'static str| {
+        move |it: &mut Reduced| it.form.signature.as_mut().expect("one").missing_rewrites.extend([name.into()])
+    };
+    witness(&mut store, NUMBER, lacking("str.from_int"));
+    witness(&mut store, "(str.< a (str.from_int n))", |_| {});
+    assert_eq!(groups(&store), [[0, 1]], "the only missing rewrite explains all that needs its operator");
+    witness(&mut store, BOTH, lacking("str.at"));
+    witness(&mut store, AT, lacking("str.at"));
+    assert_eq!(groups(&store), [vec![0], vec![1], vec![2, 3]]);
+}
+
+#[test]
+fn the_two_parts_of_a_single_script_are_not_joined_by_a_guess() {
+    let mut store = empty(Path::new(""));
+    witness(&mut store, NUMBER, |it| {
+        it.form.signature.as_mut().expect("one").missing_rewrites.extend(["str.from_int".into()]);
+    });
+    let part = store.add(Found { part_of: Some(0), ..store.entries[0].found.clone() });
+    store.note(part, Fact::Reduced(Box::new(Reduced::imported(script(BOTH)))));
+    store.group();
+    assert_eq!(groups(&store), [[0], [1]]);
+}
+
+#[test]
+fn probes_compare_a_rewritten_term_in_costly_contexts() {
+    let mut script = script("(str.prefixof a (str.from_int 7))");
+    let (term, _) = signature::applications(&script).find(|(_, name)| *name == "str.from_int").expect("there");
+    let results = [(term, script.terms.string(&[u32::from('7')]))].into_iter().collect();
+    let setting = empty(Path::new("")).setting().clone();
+    let all: String = probes::of_rewrite(&script, &results).iter().map(|it| setting.text(it)).collect();
+    for context in
+        ["(str.< (str.++ var0 _ var1) (str.++ var1 _ var0))", "(str.replace (str.++ var0 _ var1) (str.++ _ var0) var2)"]
+    {
+        let [one, other] = ["(str.from_int 7)", "\"7\""].map(|term| context.replace('_', term));
+        assert!(all.contains(&format!("(distinct {one} {other})")), "{all}");
+    }
+}
+
+#[test]
+fn a_probe_makes_a_string_of_a_term_of_any_other_sort() {
+    let setting = empty(Path::new("")).setting().clone();
+    for (equation, expected) in [
+        ("(= (str.len a) 1)", "(str.++ var0 (str.at var2 (str.len a)) var1)"),
+        ("(= (str.prefixof a a) true)", "(str.++ var0 (ite (str.prefixof a a) var2 var0) var1)"),
+        ("(= (re.* re.all) re.all)", "(str.++ var0 (ite (str.in_re var2 (re.* re.all)) var2 var0) var1)"),
+    ] {
+        let script = script(equation);
+        let sides = script.terms.arguments(script.assertions().next().expect("one"));
+        let probes = probes::of_rewrite(&script, &[(sides[0], sides[1])].into_iter().collect());
+        assert!(probes.len() == 3 && probes.iter().all(|it| setting.text(it).contains(expected)), "{equation}");
+    }
+}
+
+#[test]
+fn witnesses_with_one_shared_operator_are_joined_only_by_their_stacks() {
+    for (function, causes) in [("split", 1), ("pivot", 2)] {
+        let mut store = empty(Path::new(""));
+        witness(&mut store, BOTH, |it| it.stacks = [("split".into(), 60)].into());
+        witness(&mut store, "(str.< a (str.from_int n))", |it| it.stacks = [(function.into(), 50)].into());
+        assert_eq!(groups(&store).len(), causes);
+    }
+}
+
+#[test]
+fn known_causes_are_not_reported_are_avoided_and_stay_known_the_next_night() {
+    let (mut second, mut third) = (of(&[BOTH, PRODUCT]), of(&[AT, ATOMS[4], ATOMS[5]]));
+    import::as_known(&mut second, &of(&[AT]), Path::new("first"));
+    second.group();
+    assert_eq!(
+        List::of(&second, None).triage.dropped[0].reason.to_string(),
+        "the same defect as the known defect 001 of first"
+    );
+    let without = without_cause(&script(BOTH), &second.avoided()).expect("it has the operator");
+    assert!(Signature::of(&without).operators.iter().eq(["str.from_int"]));
+    import::as_known(&mut third, &second, Path::new("second"));
+    third.group();
+    assert_eq!(groups(&third), [[2]]);
+}
+
+#[test]
+fn a_store_that_is_cut_anywhere_opens_and_goes_on_and_damage_names_its_line() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let (mut store, file) = (empty(folder.path()), folder.path().join("defects.jsonl"));
+    let id = witness(&mut store, AT, |_| {});
+    store.save().expect("writable");
+    confirm(&mut store, id);
+    store.save().expect("writable");
+    let whole = fs::read_to_string(&file).expect("the store");
+    let read = || Store::read(folder.path());
+    assert_eq!(List::of(&read().expect("sound").expect("there"), None).json(), List::of(&store, None).json());
+    for length in (0..whole.len()).step_by(37) {
+        fs::write(&file, &whole.as_bytes()[..length]).expect("writable");
+        let mut cut = read().expect("sound").unwrap_or_else(|| empty(folder.path()));
+        witness(&mut cut, NUMBER, |_| {});
+        cut.save().expect("writable");
+        assert_eq!(groups(&read().expect("sound").expect("there")), groups(&cut));
+    }
+    for damaged in [whole.replacen("[0,", "[7,", 1), whole.replacen("{\"fact", "{\"x", 1)] {
+        fs::write(&file, damaged).expect("writable");
+        assert!(read().expect_err("damage").to_string().contains("line 3"));
+    }
+}
+
+#[test]
+fn defects_get_the_lowest_numbers_of_a_run_and_no_candidate_is_lost() {
+    let root = tempfile::tempdir().expect("a folder");
+    let (mut store, mut folders) = (empty(root.path()), open_defects(root.path()).expect("folders"));
+    for (id, atom) in (10..).zip([PRODUCT, ATOMS[5], BOTH]) {
+        let (reason, class, target, reference, number, generation, target_seconds, reference_seconds) =
+            Default::default();
+        let state = DefectState::Candidate;
+        let record = DefectRecord {
+            number,
+            id,
+            generation,
+            state,
+            reason,
+            class,
+            target_seconds,
+            reference_seconds,
+            target,
+            reference,
+        };
+        let runs = SearchRuns { target: &Timed::skipped(), reference: &Timed::skipped(), limit_seconds: 1.0 };
+        folders.add(record, &store.setting().text(&script(atom)), &runs).expect("writable");
+    }
+    import::from_folders(&mut store, &folders, 1).expect("readable");
+    let part = store.add(Found { part_of: Some(2), ..store.entries[2].found.clone() });
+    for (id, atom) in [(2, AT), (part, NUMBER)] {
+        store.note(id, Fact::Reduced(Box::new(Reduced::imported(script(atom)))));
+        confirm(&mut store, id);
+    }
+    for _ in 0..2 {
+        views::write_run(&mut store, &mut folders, true).expect("writable");
+        folders = open_defects(root.path()).expect("folders");
+        let all: Vec<_> = folders.all().map(|it| (it.number, it.id, it.state == DefectState::Confirmed)).collect();
+        assert_eq!(all, [(1, 12, true), (2, 12, true), (4, 10, false), (5, 11, false)]);
+    }
+    assert!(fs::read_to_string(root.path().join("defects/002/reduced.smt2")).expect("a script").contains(NUMBER));
+}
+
+#[test]
+fn a_script_falls_into_the_assertions_that_share_variables_or_else_into_halves() {
+    let sizes = |atoms: &[&str]| -> Vec<usize> {
+        masking::pieces(&script(&atoms.join(")(assert "))).iter().map(|it| it.assertions().count()).collect()
+    };
+    assert_eq!(sizes(&["(< n 0)", PRODUCT, ATOMS[5], AT]), [1, 3]);
+    assert_eq!(sizes(&[AT, NUMBER, BOTH]), [2, 1]);
+    assert!(sizes(&[AT]).is_empty());
+}
+
+#[test]
+fn a_hidden_operator_has_only_fresh_arguments() {
+    let text = empty(Path::new(""))
+        .setting()
+        .text(&hidden(&script("(= a (str.from_int 7))"), "str.from_int").expect("a script"));
+    for part in ["(= a (str.from_int var1))", "(or var0 (= var1 7))", "(or (not var0) (= var1 7))"] {
+        assert!(text.contains(part), "{text}");
+    }
+}

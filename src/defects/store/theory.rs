@@ -1,0 +1,57 @@
+//! The theory that a script is mainly about. Defects of different theories are different causes.
+
+use std::collections::BTreeSet;
+
+use crate::smt::smtlib::script::Script;
+use crate::smt::smtlib::sort::Sort;
+use crate::smt::smtlib::term::{Head, TermId};
+
+/// The names are those of `--generator`. The first that applies counts.
+pub(super) fn theory_of(script: &Script) -> &'static str {
+    let script = script.compacted();
+    let (terms, mut has_variable, mut found) = (&script.terms, Vec::<bool>::new(), BTreeSet::new());
+    for parts in (0..terms.len() as u32).map(|id| terms.parts(TermId(id))) {
+        let variables = |terms: &[TermId]| terms.iter().filter(|it| has_variable[it.0 as usize]).count();
+        let is_nonlinear = matches!(parts.head, Head::Operator(op) if match op.name() {
+            "*" => variables(parts.arguments) > 1,
+            "div" | "mod" | "/" => variables(parts.arguments.get(1..).unwrap_or_default()) > 0,
+            _ => false,
+        });
+        has_variable
+            .push(variables(parts.arguments) > 0 || !matches!(parts.head, Head::Literal(_) | Head::Operator(_)));
+        found.insert(match (parts.head, parts.sort.expression().name.as_str()) {
+            (Head::Forall | Head::Exists, _) => (0, "quantifiers"),
+            (_, "String" | "RegLan") => (1, "strings"),
+            (_, "Seq") => (2, "sequences"),
+            (_, "FloatingPoint") => (3, "floating-point"),
+            (_, "Array") => (5, "arrays"),
+            (_, "BitVec") => (6, "bit-vectors"),
+            _ if is_nonlinear && parts.sort == Sort::INT => (7, "nonlinear-integers"),
+            _ if is_nonlinear => (8, "nonlinear-reals"),
+            (Head::Function(_), _) if script.declares_datatypes() => (4, "datatypes"),
+            (Head::Function(_), _) => (9, "functions"),
+            (_, "Int" | "Real") => (10, "linear-arithmetic"),
+            _ => (11, "functions"),
+        });
+    }
+    let needs_history = script.queries().count() > 1;
+    if needs_history { "incremental" } else { found.first().map_or("functions", |(_, name)| name) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
+
+    #[test]
+    fn a_constant_factor_is_linear_and_a_quantifier_comes_first() {
+        let of = |term| {
+            theory_of(
+                &parse(&format!("(declare-const n Int)(assert {term})"), "", &ParseOptions::default())
+                    .expect("a script"),
+            )
+        };
+        let terms = ["(= (* (- 2) n) (mod n 3))", "(= 1 (mod 3 n))", "(forall ((s String)) (= n (str.len s)))"];
+        assert_eq!(terms.map(of), ["linear-arithmetic", "nonlinear-integers", "quantifiers"]);
+    }
+}

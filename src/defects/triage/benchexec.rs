@@ -1,0 +1,101 @@
+//! A triage as BenchExec reads it: each confirmed defect is a task, and the target has the limit at which it was confirmed.
+//!
+//! The property is that a script is satisfiable: BenchExec's tools for SMT solvers say `true` for `sat` and `false` for `unsat`.
+
+use std::time::Duration;
+
+use crate::defects::oracle::performance::{Confirmed, Step};
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::SAFE_MODE;
+use crate::support::shell::words;
+
+/// The benchmark definition, beside the list of defects.
+pub const BENCHMARK: &str = "benchexec.xml";
+/// The property file, there too.
+pub const PROPERTY: &str = "satisfiable.prp";
+/// The task definition, in a defect's folder two levels below.
+pub const TASK: &str = "task.yml";
+
+/// What [`PROPERTY`] holds. BenchExec looks only at the file's name.
+pub const PROPERTY_TEXT: &str = "The script is satisfiable: `true` is `sat`, `false` is `unsat`.\n";
+
+/// The task definition of a defect whose script is in the file `input` beside it: what the reference answers is expected.
+pub fn task(input: &str, confirmed: &Confirmed) -> String {
+    let verdict = confirmed
+        .verification
+        .is_verified()
+        .then(|| format!("    expected_verdict: {}\n", confirmed.answer == Answer::Sat));
+    format!(
+        "format_version: \"2.0\"\ninput_files: \"{input}\"\nproperties:\n  - property_file: ../../{PROPERTY}\n{}",
+        verdict.unwrap_or_default()
+    )
+}
+
+/// The benchmark definition of all tasks for a target of this family, with this limit of CPU time and this one of memory, bytes.
+///
+/// BenchExec itself knows `z3`; of other families it needs a module of that name.
+pub fn benchmark(family: &str, limit: Duration, memory_bytes: u64) -> String {
+    benchmark_with(family, &[], limit, memory_bytes)
+}
+
+/// The target's arguments in these confirmations, with those that only some scripts need.
+pub(crate) fn arguments<'a>(confirmations: impl Iterator<Item = &'a Confirmed>) -> Vec<String> {
+    let mut all = Vec::new();
+    for run in confirmations.flat_map(|it| &it.runs).filter(|run| run.step == Step::Confirm(0)) {
+        if let Some([_program, arguments @ .., _script]) = words(&run.command).as_deref() {
+            let new: Vec<String> =
+                arguments.iter().filter(|it| *it != SAFE_MODE && !all.contains(*it)).cloned().collect();
+            all.extend(new);
+        }
+    }
+    all
+}
+
+/// As [`benchmark`], for a target that has these arguments.
+pub(crate) fn benchmark_with(family: &str, arguments: &[String], limit: Duration, memory_bytes: u64) -> String {
+    let option = |word: &String| {
+        format!("  <option>{}</option>\n", word.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;"))
+    };
+    let options: String = arguments.iter().map(option).collect();
+    // A user's profile may have any name; that of a module is a word.
+    let word = |c: char| c.is_ascii_alphanumeric() || c == '_';
+    let tool = if family.starts_with("z3") { "z3".to_owned() } else { family.chars().filter(|c| word(*c)).collect() };
+    let (seconds, megabytes) = (limit.as_secs_f64().ceil(), memory_bytes.div_ceil(1_000_000));
+    format!(
+        r#"<?xml version="1.0"?>
+<!DOCTYPE benchmark PUBLIC "+//IDN sosy-lab.org//DTD BenchExec benchmark 1.9//EN" "https://www.sosy-lab.org/benchexec/benchmark-1.9.dtd">
+<benchmark tool="{tool}" timelimit="{seconds} s" memlimit="{megabytes} MB" cpuCores="1">
+{options}  <rundefinition name="defects"/>
+  <tasks name="defects">
+    <include>clusters/*/{TASK}</include>
+  </tasks>
+  <propertyfile>{PROPERTY}</propertyfile>
+</benchmark>
+"#
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_benchmark_has_the_limits_of_the_confirmation_in_whole_units() {
+        insta::assert_snapshot!(benchmark("z3str3", Duration::from_millis(2500), 2 << 30), @r#"
+        <?xml version="1.0"?>
+        <!DOCTYPE benchmark PUBLIC "+//IDN sosy-lab.org//DTD BenchExec benchmark 1.9//EN" "https://www.sosy-lab.org/benchexec/benchmark-1.9.dtd">
+        <benchmark tool="z3" timelimit="3 s" memlimit="2148 MB" cpuCores="1">
+          <rundefinition name="defects"/>
+          <tasks name="defects">
+            <include>clusters/*/task.yml</include>
+          </tasks>
+          <propertyfile>satisfiable.prp</propertyfile>
+        </benchmark>
+        "#);
+        let hostile = benchmark("my\"/><x", Duration::from_secs(1), 1);
+        assert!(hostile.contains("<benchmark tool=\"myx\" "), "{hostile}");
+        assert!(
+            benchmark("cvc5", Duration::from_secs(20), 1).contains(r#"tool="cvc5" timelimit="20 s" memlimit="1 MB""#)
+        );
+    }
+}

@@ -1,0 +1,133 @@
+//! What a report says of a defect's cause: `cause` in `report.json`.
+
+use std::collections::BTreeSet;
+use std::fmt::{self, Write};
+
+use serde::{Deserialize, Serialize};
+
+use crate::defects::explain::Location;
+use crate::support::markdown::{code, fenced, plain};
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct CauseReport {
+    /// A few words of Markdown.
+    pub(crate) summary: String,
+    /// The operators that its witnesses need.
+    pub(crate) operators: BTreeSet<String>,
+    pub(crate) missing_rewrite: bool,
+    /// Whether the reference is slow too where it cannot apply that rewrite.
+    pub(crate) sufficient: bool,
+    pub(crate) known_limit: bool,
+    pub(crate) theory: String,
+    /// Options with which the target answers.
+    pub(crate) cures: Vec<String>,
+    pub(crate) culprit: Option<Culprit>,
+    /// The function in which the target loops.
+    pub(crate) function: Option<String>,
+    /// Beside each member.
+    pub(crate) joined: Vec<Joined>,
+    #[serde(skip)]
+    pub(crate) location: Option<Location>,
+}
+
+impl CauseReport {
+    /// The sections on the cause and on where the solver is stuck.
+    pub(super) fn markdown(&self) -> String {
+        let stuck = self.location.as_ref().map(|location| format!("\n{}", location.markdown(true)));
+        format!("\n## Cause\n\n{}{}", self.explanation(), stuck.unwrap_or_default())
+    }
+
+    /// The cause in a paragraph, and the terms that show it.
+    pub(crate) fn explanation(&self) -> String {
+        let Self { summary, .. } = self;
+        let mut cause = match () {
+            () if self.known_limit => {
+                format!("The witnesses need a {summary}. Maintainers usually close such reports.")
+            }
+            () if self.missing_rewrite => format!(
+                "The cause is {summary}: the reference simplifies a term differently, and the target is quick with \
+                 that result in place of the term. {}.",
+                if self.sufficient {
+                    "The reference is slow too if the term's arguments are hidden from its rewriter"
+                } else {
+                    "The target may lack something else as well"
+                }
+            ),
+            () => format!("The script needs {summary} to fail."),
+        };
+        if let Some(culprit) = &self.culprit {
+            let _ = write!(cause, "\n\nBisection: {}.", plain(&culprit.to_string()));
+        }
+        if !self.cures.is_empty() {
+            let _ = write!(
+                cause,
+                "\n\nThe target answers with {}.",
+                self.cures.iter().map(|it| code(it)).collect::<Vec<_>>().join(" or ")
+            );
+        }
+        let shown = self.location.iter().flat_map(|location| &location.rewrites).map(|[term, ours, theirs]| {
+            fenced(
+                "smt2",
+                &format!("{term}\n; the target simplifies it to\n{ours}\n; the reference simplifies it to\n{theirs}\n"),
+            )
+        });
+        shown.fold(cause + "\n", |all, block| format!("{all}\n{}\n", block.trim_end()))
+    }
+}
+
+/// Why a script belongs to a defect.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Joined {
+    pub(crate) because: String,
+    pub(crate) certainty: Certainty,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Certainty {
+    Low,
+    Medium,
+    High,
+}
+
+impl fmt::Display for Certainty {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.serialize(f)
+    }
+}
+
+/// Where a script begins to fail.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Culprit {
+    pub(crate) last_good: String,
+    /// The revisions between the two, which could not be tested.
+    pub(crate) skipped: Vec<String>,
+    pub(crate) first_bad: String,
+    /// The first line of the commit's message; `None` for a release.
+    pub(crate) subject: Option<String>,
+}
+
+impl Culprit {
+    /// `None` if the two do not tell: a release, or a range of commits, may hold several causes.
+    pub(crate) fn is_same_cause(&self, other: &Culprit) -> Option<bool> {
+        let is_comparable =
+            self.subject.is_some() == other.subject.is_some() && self.skipped.is_empty() && other.skipped.is_empty();
+        Some(self.first_bad == other.first_bad).filter(|&is_same| is_comparable && (!is_same || self.subject.is_some()))
+    }
+}
+
+impl fmt::Display for Culprit {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Culprit { last_good, skipped, first_bad, subject } = self;
+        match subject {
+            Some(subject) => write!(f, "the first bad commit is {first_bad} ({subject})")?,
+            None => write!(f, "the first bad version is {first_bad}, and the last good one {last_good}")?,
+        }
+        if skipped.is_empty() {
+            Ok(())
+        } else {
+            write!(f, "; the cause may also be in the skipped {}", skipped.join(", "))
+        }
+    }
+}

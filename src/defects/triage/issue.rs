@@ -1,0 +1,245 @@
+//! A confirmed defect as the text of an issue, with what the solver's tracker asks for, in its order.
+//!
+//! Only what was measured is said: a field that was not measured says that.
+
+mod regression;
+mod tracker;
+
+use std::fmt::Write;
+
+use super::report::Defect;
+use crate::defects::matrix::{Cell, Matrix};
+use crate::defects::oracle::candidate::Failing;
+use crate::defects::oracle::machine::Machine;
+use crate::defects::oracle::performance::{Confirmed, RunRow, Step};
+use crate::defects::oracle::verification::Verification;
+use crate::support::markdown::{code, fenced, plain};
+
+/// Instances of more bytes than this are to be attached.
+const MOST_INLINE: usize = 8 << 10;
+
+/// What an issue is made of.
+#[derive(Clone, Copy, Debug)]
+pub struct Issue<'a> {
+    /// The defect.
+    pub defect: &'a Defect,
+    /// Its evidence.
+    pub confirmed: &'a Confirmed,
+    /// Where that was measured.
+    pub machine: &'a Machine,
+    /// The target's family (`z3`, `cvc5`, …), which decides the form.
+    pub family: &'a str,
+    /// The logic that the instance's sorts call for, if it is known.
+    pub logic: Option<&'a str>,
+    /// What other solvers, and other versions of the target, made of it.
+    pub versions: Option<&'a Matrix>,
+}
+
+impl Issue<'_> {
+    fn title(&self) -> String {
+        let logic = self.logic.map(|logic| format!("{logic} ")).unwrap_or_default();
+        plain(&format!("{}; a {logic}script of {} bytes", self.defect.title, self.defect.instance.len()))
+    }
+
+    /// What happens, and how sure it is.
+    fn description(&self) -> String {
+        let Confirmed { target, reference, answer, failing, profile, settings, .. } = self.confirmed;
+        let (failed, limit) = (profile.slow + profile.gave_up, self.confirmed.seed_limit_seconds());
+        let seeds = match profile.seeds {
+            0 => String::new(),
+            all => format!("; with {failed} of {all} other random seeds it gives no answer in {limit} s"),
+        };
+        let mut text = format!(
+            "{target} {} in {} of {} runs{seeds}.",
+            match failing {
+                Failing::Slow if let Some(time) = self.confirmed.answered_after() =>
+                    format!("needs {time:.1} s of CPU time or more"),
+                Failing::Slow =>
+                    format!("gives no answer within {} s of CPU time", settings.confirm_limit.as_secs_f64()),
+                Failing::GivesUp => "gives up (`unknown`)".to_owned(),
+            },
+            settings.runs,
+            settings.runs,
+        );
+        let why = match &self.confirmed.verification {
+            Verification::ModelEvaluated { .. } => {
+                ", with a model under which every assertion is true by the definitions of SMT-LIB".to_owned()
+            }
+            Verification::ModelChecked { by, .. } => format!(", and {by} agrees on its model"),
+            Verification::ModelCheckedItself { by } => format!(", and checks its model itself ({by})"),
+            unverified if !unverified.is_verified() => {
+                "; this answer is unverified, because no other solver decided the script".to_owned()
+            }
+            Verification::Agreed { by } => format!(", and so does {by}"),
+        };
+        let _ = write!(text, " {reference} answers `{}`{why}.", answer.name());
+        plain(&text)
+    }
+
+    fn input(&self) -> String {
+        let instance = self.defect.instance.trim_end();
+        if instance.len() > MOST_INLINE {
+            return format!("Attached: `reduced.smt2` ({} bytes).", self.defect.instance.len());
+        }
+        fenced("smt2", instance).trim_end().to_owned()
+    }
+
+    fn measurements(&self) -> String {
+        let runs: Vec<&RunRow> =
+            self.confirmed.runs.iter().filter(|row| matches!(row.step, Step::Confirm(_))).collect();
+        let seconds: Vec<_> = runs.iter().map(|row| format!("{:.1} s", row.timed.cpu_seconds)).collect();
+        let memory = runs.iter().map(|row| row.timed.peak_memory_bytes).max().unwrap_or_default();
+        let memory = match memory {
+            0 => "not measured".to_owned(),
+            bytes => format!("{} MB at most", bytes.div_ceil(1_000_000)),
+        };
+        let times = seconds.join(", ");
+        format!(
+            "- Time: {times} of CPU time until it ended or was stopped\n- Memory: {memory}\n- Command: {}",
+            self.command()
+        )
+    }
+
+    fn expected(&self) -> String {
+        let Confirmed { reference, answer, runs, .. } = self.confirmed;
+        let took = runs.iter().filter(|row| matches!(row.step, Step::Reference(_))).map(|row| row.timed.cpu_seconds);
+        let reference = plain(reference);
+        format!("`{}`, for which {reference} takes {:.3} s at most", answer.name(), took.fold(0.0, f64::max))
+    }
+
+    /// What it was reduced from, and what other versions make of it.
+    fn context(&self) -> String {
+        let mut text = match self.defect.members.first().map(|member| member.found.bytes) {
+            Some(bytes) if bytes > self.defect.instance.len() => format!("Reduced from {bytes} bytes."),
+            _ => "No smaller script was found that shows this.".to_owned(),
+        };
+        let others: Vec<_> =
+            self.asked().map(|(name, cell)| format!("{name} {} ({:.2} s)", cell.result, cell.seconds)).collect();
+        if !others.is_empty() {
+            let _ = write!(text, " Other solvers and versions, one run each: {}.", others.join(", "));
+        }
+        plain(&text)
+    }
+
+    fn target_row(&self) -> Option<&RunRow> {
+        self.confirmed.runs.iter().find(|row| matches!(row.step, Step::Confirm(_)))
+    }
+
+    fn version(&self) -> String {
+        plain(self.target_row().map_or("", |row| &row.version))
+    }
+
+    /// The target's command line, as a span of code.
+    fn command(&self) -> String {
+        code(self.target_row().map_or("", |row| &row.command))
+    }
+
+    /// Other solvers and versions that were asked.
+    fn asked(&self) -> impl Iterator<Item = (&str, &Cell)> {
+        self.versions.into_iter().flat_map(|matrix| {
+            let cells = matrix.rows.first().map_or(&[][..], |row| &row.cells);
+            matrix.solvers.iter().map(String::as_str).zip(cells)
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::defects::matrix::{Measure, Row, Verdict};
+    use crate::defects::triage::report::tests::untried;
+
+    fn confirmed(target: &str) -> Confirmed {
+        let run = |step: serde_json::Value, solver: &str, result: &str, seconds: f64| {
+            let version = solver.split('@').nth(1);
+            json!({
+                "step": step, "solver": solver, "version": version, "command": format!("{} instance.smt2", &solver[..2]),
+                "seed": null, "limit_seconds": 5.0,
+                "timed": {
+                    "answer": { "result": result }, "cpu_seconds": seconds, "wall_seconds": seconds,
+                    "peak_memory_bytes": 80_500_000
+                },
+            })
+        };
+        serde_json::from_value(json!({
+            "target": target, "reference": "bitwuzla@0.10.0", "failing": "slow", "answer": { "result": "unsat" },
+            "verification": { "agreed": { "by": "cvc5@1.4.2" } },
+            "profile": { "seeds": 10, "slow": 9, "gave_up": 0, "answered": 1, "stability": "stable" },
+            "settings": {
+                "confirm_limit": { "secs": 5, "nanos": 0 }, "search_limit": { "secs": 3, "nanos": 0 },
+                "verify_limit": { "secs": 3, "nanos": 0 }, "runs": 3, "seeds": 10
+            },
+            "runs": [
+                run(json!({ "reference": 0 }), "bitwuzla@0.10.0", "unsat", 0.024),
+                run(json!({ "reference": 1 }), "bitwuzla@0.10.0", "unsat", 0.026),
+                run(json!({ "confirm": 0 }), target, "timeout", 5.01),
+                run(json!({ "confirm": 1 }), target, "timeout", 5.0),
+                run(json!({ "confirm": 2 }), target, "timeout", 5.02),
+            ],
+            "contradictions": [],
+        }))
+        .expect("evidence")
+    }
+
+    /// The text of an issue on a defect of `target`.
+    pub(super) fn issue(target: &str, family: &str, versions: Option<&Matrix>) -> String {
+        let mut defect = untried(1, "001");
+        defect.title = format!("{target} gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s");
+        let machine = Machine { processor: "A".to_owned(), cores: 2, system: "Debian 12".to_owned() };
+        let confirmed = confirmed(target);
+        Issue { defect: &defect, confirmed: &confirmed, machine: &machine, family, logic: Some("QF_BV"), versions }
+            .markdown()
+    }
+
+    /// What versions made of it: CPU seconds where they answer.
+    pub(super) fn matrix(versions: &[(&str, Option<f64>)]) -> Matrix {
+        let cell = |seconds: Option<f64>| Cell {
+            result: if seconds.is_some() { "unsat" } else { "timeout" },
+            detail: String::new(),
+            seconds: seconds.unwrap_or(5.0),
+            verdict: if seconds.is_some() { Verdict::Answers } else { Verdict::Slow },
+        };
+        let row = Row {
+            instance: "reduced".to_owned(),
+            cells: versions.iter().map(|(_, seconds)| cell(*seconds)).collect(),
+            first_bad: None,
+            first_good: None,
+            regressed: false,
+            regressed_on: None,
+            contradiction: None,
+        };
+        Matrix {
+            measure: Measure::Time,
+            solvers: versions.iter().map(|(name, _)| (*name).to_owned()).collect(),
+            limit_seconds: 5.0,
+            rows: vec![row],
+            left_out: Vec::new(),
+            unfinished: 0,
+            internal_errors: 0,
+        }
+    }
+
+    #[test]
+    fn what_was_not_measured_is_not_claimed() {
+        let silent = issue("z3@5.4.1", "z3", None);
+        assert!(silent.contains("Is this a regression? I don't know"), "{silent}");
+        assert!(silent.contains("no older version was tried"), "{silent}");
+        // Of other solvers, of newer versions and of the same with options nothing follows.
+        let others =
+            matrix(&[("cvc5@1.0.3", Some(0.1)), ("z3@6.0", Some(0.1)), ("z3@4.8.5 smt.arith.solver=2", Some(0.1))]);
+        assert!(issue("z3@5.4.1", "z3", Some(&others)).contains("regression? I don't know"));
+        let always = issue("z3@5.4.1", "z3", Some(&matrix(&[("z3@4.12.2", None), ("z3@4.8.5", None)])));
+        assert!(always.contains("I don't know"), "{always}");
+        assert!(always.contains("none of 4.8.5, 4.12.2"), "{always}");
+        assert!(!always.contains("Last working"), "{always}");
+    }
+
+    #[test]
+    fn a_regression_range_begins_at_the_last_version_that_answers() {
+        let versions = matrix(&[("cvc5@1.0.3", None), ("cvc5@1.3.4", Some(0.1))]);
+        let text = issue("cvc5@1.4.2", "cvc5", Some(&versions));
+        assert!(text.contains("Yes. Last working version: 1.3.4 (0.10 s); 1.4.2 is the next"), "{text}");
+    }
+}

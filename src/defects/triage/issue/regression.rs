@@ -1,0 +1,69 @@
+//! Whether a defect is a regression: what older versions of the target make of it, the reference among them.
+
+use std::fmt;
+
+use super::Issue;
+use crate::defects::matrix::Verdict;
+use crate::defects::oracle::performance::Step;
+use crate::solvers::solver::profile::{Profiles, SolverSpec, Version};
+
+/// The older versions that were asked, oldest first, each with its verdict and CPU seconds.
+pub(crate) struct History {
+    older: Vec<(Version, Verdict, f64)>,
+    target: String,
+}
+
+impl Issue<'_> {
+    /// `other_build` names a solver that is known to be of the target's family, which a path does not tell.
+    pub(crate) fn history(&self, other_build: Option<&str>) -> History {
+        let (target, profiles) = (SolverSpec::parse(&self.confirmed.target).ok(), Profiles::built_in());
+        let older = |name: &str| {
+            let (target, other) = (target.as_ref()?, SolverSpec::parse(name).ok()?);
+            let is_of_family = other.name == target.name
+                || other_build == Some(name)
+                || profiles.get(&other).is_ok_and(|(profile, _)| profile.family() == self.family);
+            let is_run_alike = other.arguments().eq(target.arguments()) && other.tactic() == target.tactic();
+            // A build keeps the number of the last release until the next one.
+            let is_older = other.version < target.version || (other.version == target.version && target.is_path());
+            other.version.filter(|_| is_of_family && is_run_alike && is_older)
+        };
+        let reference = self.confirmed.runs.iter().find(|row| matches!(row.step, Step::Reference(_)));
+        let reference = reference.map(|row| (row.solver.as_str(), Verdict::Answers, row.timed.cpu_seconds));
+        let asked = self.asked().map(|(name, cell)| (name, cell.verdict, cell.seconds)).chain(reference);
+        let mut older: Vec<_> =
+            asked.filter_map(|(name, verdict, seconds)| Some((older(name)?, verdict, seconds))).collect();
+        older.sort_by(|one, other| one.0.cmp(&other.0));
+        History {
+            older,
+            target: if target.is_some_and(|it| it.is_path()) { "this build".to_owned() } else { self.version() },
+        }
+    }
+}
+
+impl History {
+    fn last_good(&self) -> Option<usize> {
+        self.older.iter().rposition(|(_, verdict, _)| *verdict == Verdict::Answers)
+    }
+
+    pub(crate) fn is_regression(&self) -> bool {
+        self.last_good().is_some()
+    }
+}
+
+impl fmt::Display for History {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Is this a regression? ")?;
+        let Some(last_good) = self.last_good() else {
+            return match self.older.iter().map(|(version, ..)| version.as_str()).collect::<Vec<_>>().join(", ").as_str()
+            {
+                "" => f.write_str("I don't know: no older version was tried."),
+                asked => write!(f, "I don't know: none of {asked} answers."),
+            };
+        };
+        let (good, _, seconds) = &self.older[last_good];
+        let bad =
+            self.older[last_good..].iter().find(|(_, verdict, _)| matches!(verdict, Verdict::Slow | Verdict::GivesUp));
+        let bad = bad.map_or(self.target.as_str(), |(version, ..)| version.as_str());
+        write!(f, "Yes. Last working version: {good} ({seconds:.2} s); {bad} is the next version tried that fails.")
+    }
+}

@@ -1,0 +1,143 @@
+//! What each solver's tracker asks for. cvc5 has a template and rules for fuzzers; Z3 and the others have no form.
+
+use std::fmt::{self, Write};
+
+use super::Issue;
+use super::regression::History;
+use crate::solvers::solver::installed::SAFE_MODE;
+use crate::solvers::solver::profile::{Profiles, SolverSpec, Source};
+
+const FUZZING_CVC5: &str = "https://github.com/cvc5/cvc5/wiki/Fuzzing-cvc5";
+
+impl Issue<'_> {
+    /// The text, in Markdown; its first line is the title.
+    pub fn markdown(&self) -> String {
+        self.markdown_with(&self.history(None))
+    }
+
+    pub(crate) fn markdown_with(&self, history: &History) -> String {
+        let mut out = String::new();
+        // A string cannot fail to be written to.
+        let _ =
+            if self.family == "cvc5" { self.as_cvc5_asks(&mut out, history) } else { self.plainly(&mut out, history) };
+        out
+    }
+
+    /// By the list of cvc5's template.
+    fn as_cvc5_asks(&self, out: &mut String, history: &History) -> fmt::Result {
+        writeln!(out, "{}\n\n**Describe the bug**\n{}\n", self.title(), self.description())?;
+        writeln!(out, "{}\n\n{}\n", self.input(), self.measurements())?;
+        writeln!(out, "Expected: {}\n\n{history}\n\n{}\n", self.expected(), self.context())?;
+        let not = if self.command().contains(SAFE_MODE) { "" } else { "not " };
+        writeln!(out, "A fuzzer found this ([guidelines]({FUZZING_CVC5})). It was {not}confirmed in safe mode.\n")?;
+        writeln!(out, "**Command line arguments**: {}", self.command())?;
+        writeln!(out, "**cvc5 version/commit**: {}", self.version())?;
+        writeln!(out, "**Operating system**: {}\n", self.machine.system)?;
+        let released = SolverSpec::parse(&self.confirmed.target).ok().filter(|spec| !spec.is_path());
+        let build =
+            match released.and_then(|spec| Profiles::built_in().get(&spec).ok()).map(|(profile, _)| profile.source) {
+                Some(Source::Pypi { .. }) => {
+                    "Those of cvc5's Python package. The command was mulstringfuzz's launcher on its library."
+                }
+                Some(Source::Debian { .. }) => "Those of Debian's package.",
+                _ => "Not known: add those of your build.",
+            };
+        writeln!(out, "**`configure.sh` options**\n{build}")
+    }
+
+    fn plainly(&self, out: &mut String, history: &History) -> fmt::Result {
+        writeln!(out, "{}\n\n{}\n\n{}\n", self.title(), self.description(), self.input())?;
+        writeln!(out, "{}\n- Version: {}", self.measurements(), self.version())?;
+        writeln!(out, "- System: {}\n\nExpected: {}\n\n{history}\n\n{}", self.machine, self.expected(), self.context())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::tests::{issue, matrix};
+
+    #[test]
+    fn z3_is_told_the_regression_range() {
+        let versions =
+            matrix(&[("z3@4.12.2", None), ("z3@4.8.5", Some(0.2)), ("cvc5@1.4.2", Some(0.01)), ("z3@6.0", Some(0.1))]);
+        insta::assert_snapshot!(issue("z3@5.4.1", "z3", Some(&versions)), @r"
+        z3@5.4.1 gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s; a QF_BV script of 14 bytes
+
+        z3@5.4.1 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 other random seeds it gives no answer in 3 s. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
+
+        ```smt2
+        (assert true)
+        ```
+
+        - Time: 5.0 s, 5.0 s, 5.0 s of CPU time until it ended or was stopped
+        - Memory: 81 MB at most
+        - Command: `z3 instance.smt2`
+        - Version: 5.4.1
+        - System: A, 2 cores, Debian 12
+
+        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s at most
+
+        Is this a regression? Yes. Last working version: 4.8.5 (0.20 s); 4.12.2 is the next version tried that fails.
+
+        Reduced from 443 bytes. Other solvers and versions, one run each: z3@4.12.2 timeout (5.00 s), z3@4.8.5 unsat (0.20 s), cvc5@1.4.2 unsat (0.01 s), z3@6.0 unsat (0.10 s).
+        ");
+    }
+
+    #[test]
+    fn cvc5_is_told_what_its_template_asks_for() {
+        insta::assert_snapshot!(issue("cvc5@1.4.2", "cvc5", None), @r"
+        cvc5@1.4.2 gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s; a QF_BV script of 14 bytes
+
+        **Describe the bug**
+        cvc5@1.4.2 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 other random seeds it gives no answer in 3 s. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
+
+        ```smt2
+        (assert true)
+        ```
+
+        - Time: 5.0 s, 5.0 s, 5.0 s of CPU time until it ended or was stopped
+        - Memory: 81 MB at most
+        - Command: `cv instance.smt2`
+
+        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s at most
+
+        Is this a regression? I don't know: no older version was tried.
+
+        Reduced from 443 bytes.
+
+        A fuzzer found this ([guidelines](https://github.com/cvc5/cvc5/wiki/Fuzzing-cvc5)). It was not confirmed in safe mode.
+
+        **Command line arguments**: `cv instance.smt2`
+        **cvc5 version/commit**: 1.4.2
+        **Operating system**: Debian 12
+
+        **`configure.sh` options**
+        Those of cvc5's Python package. The command was mulstringfuzz's launcher on its library.
+        ");
+    }
+
+    #[test]
+    fn trackers_without_a_template_are_told_the_same() {
+        insta::assert_snapshot!(issue("boolector@3.2.4", "boolector", None), @r"
+        boolector@3.2.4 gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s; a QF_BV script of 14 bytes
+
+        boolector@3.2.4 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 other random seeds it gives no answer in 3 s. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
+
+        ```smt2
+        (assert true)
+        ```
+
+        - Time: 5.0 s, 5.0 s, 5.0 s of CPU time until it ended or was stopped
+        - Memory: 81 MB at most
+        - Command: `bo instance.smt2`
+        - Version: 3.2.4
+        - System: A, 2 cores, Debian 12
+
+        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s at most
+
+        Is this a regression? I don't know: no older version was tried.
+
+        Reduced from 443 bytes.
+        ");
+    }
+}

@@ -1,0 +1,127 @@
+//! Widening: a reduced formula of bit-vectors, made slow enough to be confirmed.
+//!
+//! A string solver that is slow usually never answers. The time of a bit-blaster grows gradually with the circuit instead, so a
+//! reduction ends just above its limit, and the longer limit of the confirmation refutes the result. The same formula with wider
+//! bit-vectors is as easy to read, and takes several times as long.
+
+use std::time::Duration;
+
+use crate::defects::explain::{Dimension, scaled};
+use crate::defects::known::{Modulo, Pattern};
+use crate::defects::oracle::OracleError;
+use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow, SlowSettings};
+use crate::smt::smtlib::script::Script;
+use crate::solvers::solver::process::Interrupt;
+
+/// What a widened core must be.
+#[derive(Clone, Copy, Debug)]
+pub struct Widening<'a> {
+    /// The property that the reduction has kept. The reference must stay as quick as this demands.
+    pub slow: &'a Slow<'a>,
+    /// CPU time in which the target must fail to answer: that of the confirmation.
+    pub limit: Duration,
+    /// Patterns that must not occur.
+    pub known: &'a [Pattern],
+}
+
+impl Widening<'_> {
+    /// The first copy of `core` with 2, 3 or 4 times its widths that is slow enough; `None` if none is, or it has no bit-vectors.
+    ///
+    /// # Errors
+    /// [`OracleError`] if a solver could not be run, or the user interrupted.
+    pub fn wider(&self, core: &Script, interrupt: &Interrupt) -> Result<Option<Script>, OracleError> {
+        self.first_slow(core, 2.0, interrupt)
+    }
+
+    /// As [`Self::wider`], but `None` if the core is slow enough as it is.
+    ///
+    /// # Errors
+    /// As [`Self::wider`].
+    pub fn wider_if_needed(&self, core: &Script, interrupt: &Interrupt) -> Result<Option<Script>, OracleError> {
+        self.first_slow(core, 1.0, interrupt)
+    }
+
+    fn first_slow(
+        &self,
+        core: &Script,
+        least_factor: f64,
+        interrupt: &Interrupt,
+    ) -> Result<Option<Script>, OracleError> {
+        let Widening { slow, limit, known } = *self;
+        let slower =
+            Slow::new(slow.target, slow.reference, SlowSettings { limit, ..slow.settings.clone() }, slow.meter);
+        let property = Modulo { property: &slower, known };
+        for copy in scaled(core, Dimension::Widths).into_iter().filter(|copy| copy.factor >= least_factor) {
+            if property.judge(&copy.script, Rigour::Whole, interrupt)? == Judgement::Holds {
+                return Ok((copy.factor > 1.0).then_some(copy.script));
+            }
+        }
+        Ok(None)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::defects::known;
+    use crate::defects::oracle::prover::{Prover, Question, Reply};
+    use crate::defects::reduce::property::Meter;
+    use crate::smt::smtlib::dialect::Dialect;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use crate::solvers::evaluate::individual::Timed;
+    use crate::solvers::solver::answer::Answer;
+
+    /// A solver that takes so many seconds at 100 bits, and four times as long at twice the width.
+    #[derive(Debug)]
+    struct Quadratic(f64);
+
+    fn width(script: &Script) -> u32 {
+        script.declarations().find_map(|declaration| declaration.sort.width()).expect("a bit-vector")
+    }
+
+    impl Prover for Quadratic {
+        fn name(&self) -> &'static str {
+            "quadratic"
+        }
+
+        fn version(&self) -> &'static str {
+            "1"
+        }
+
+        fn dialect(&self) -> Dialect {
+            Dialect::SmtLib26
+        }
+
+        fn ask(&self, question: &Question<'_>, _: &Interrupt) -> Result<Reply, OracleError> {
+            let (needed, limit) =
+                (self.0 * f64::from(width(question.script)).powi(2) / 1e4, question.limit.as_secs_f64());
+            let (answer, seconds) = if needed < limit { (Answer::Sat, needed) } else { (Answer::Timeout, limit) };
+            let timed = Timed { answer, cpu_seconds: seconds, wall_seconds: seconds, peak_memory_bytes: 0 };
+            Ok(Reply { timed, command: String::new(), output: String::new() })
+        }
+    }
+
+    /// The width that a core of 100 bits gets, at limits of 1 and 5 s.
+    fn chosen(target: f64, reference: f64, known: &[Pattern]) -> Option<u32> {
+        let text = "(declare-fun a () (_ BitVec 100))(assert (= a (bvurem a a)))(check-sat)";
+        let core = parse(text, "test", &ParseOptions::default()).expect("a script");
+        let (target, reference, meter) = (Quadratic(target), Quadratic(reference), Meter::default());
+        let slow = Slow::new(&target, &reference, SlowSettings::new(Duration::from_secs(1)), &meter);
+        let widening = Widening { slow: &slow, limit: Duration::from_secs(5), known };
+        widening.wider_if_needed(&core, &Interrupt::new()).expect("answers").as_ref().map(width)
+    }
+
+    #[test]
+    fn a_core_is_widened_no_more_than_its_confirmation_needs() {
+        assert_eq!(chosen(7.0, 0.001, &[]), None);
+        assert_eq!(chosen(2.0, 0.001, &[]), Some(200));
+        assert_eq!(chosen(1.3, 0.001, &[]), Some(300), "5.2 s leave no margin");
+    }
+
+    #[test]
+    fn the_reference_must_stay_quick_and_the_defect_unknown() {
+        assert_eq!(chosen(2.0, 0.05, &[]), None);
+        let pattern = "(define-fun f ((x (_ BitVec 150))) (_ BitVec 150) (! (bvurem x x) :or-wider))";
+        assert_eq!(chosen(2.0, 0.001, &known::read(pattern, "test").expect("a pattern")), None);
+    }
+}

@@ -1,0 +1,217 @@
+//! What an experiment compares: a TOML file with arms, and with scales from minutes on a laptop to the paper's weeks.
+
+mod check;
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::ExperimentError;
+use super::arm::Arm;
+use super::compute::Compute;
+use super::coverages::{CoverageSettings, Coverages};
+use super::hunts::{Defect, Grid, HuntSettings, Hunts};
+use super::plan::{Campaigns, Plan, Runs};
+use super::triage::TriageSettings;
+use crate::fuzzing::config::{Settings, absolute};
+use crate::support::duration;
+
+/// How large an experiment is.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct Scale {
+    /// Runs of each arm; of hunts, for each defect.
+    pub repeats: u32,
+    /// Of campaigns: CPU time that both solvers have for each member of a result set, after the search.
+    #[serde(with = "duration::optional", default)]
+    pub measure_limit: Option<Duration>,
+    /// Of campaigns: what the triage after each search may spend, over what the experiment says and under what the arm
+    /// does; without a `total` or `budget`, there is none.
+    #[serde(default)]
+    pub triage: TriageSettings,
+    /// Of campaigns: keys of a run's `config.toml`, over those of the experiment and under those of the arm.
+    #[serde(default)]
+    pub settings: Settings,
+    /// Of hunts: keys over those of the experiment and under those of the arm.
+    #[serde(default)]
+    pub hunt: HuntSettings,
+    /// Of coverage: keys over those of the experiment.
+    #[serde(default)]
+    pub coverage: CoverageSettings,
+}
+
+/// An experiment as its file says it: of hunts if it has `[hunt]`, of coverage if it has `[coverage]`, of campaigns
+/// otherwise.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct Spec {
+    /// One line that says what is compared.
+    pub title: String,
+    /// Which tables and figures of which paper it reproduces.
+    #[serde(default)]
+    pub reproduces: String,
+    /// Of campaigns: the arm that the others are compared with.
+    pub baseline: Option<String>,
+    /// Which tables to make.
+    pub compute: Vec<Compute>,
+    /// The master seed of the first repeat; each further repeat has the next. All arms of a repeat share it, so that
+    /// they begin with the same population.
+    #[serde(default = "first_seed")]
+    pub seed: u64,
+    /// What all campaigns have in common: keys of a run's `config.toml`.
+    #[serde(default)]
+    pub settings: Settings,
+    /// What the triages of all campaigns have in common.
+    #[serde(default)]
+    pub triage: TriageSettings,
+    /// What all hunts have in common.
+    pub hunt: Option<HuntSettings>,
+    /// What is run to measure coverage.
+    pub coverage: Option<CoverageSettings>,
+    /// Arms of hunts, by STORM's bounds.
+    pub grid: Option<Grid>,
+    /// What hunts hunt for.
+    #[serde(default)]
+    pub defect: Vec<Defect>,
+    /// The scales, by name.
+    pub scale: BTreeMap<String, Scale>,
+    /// What is compared, in the order of the tables.
+    #[serde(default)]
+    pub arm: Vec<Arm>,
+}
+
+fn first_seed() -> u64 {
+    1
+}
+
+impl Spec {
+    /// Reads and checks a spec.
+    ///
+    /// # Errors
+    /// [`ExperimentError::Read`]; [`ExperimentError::Parse`] with line and column; [`ExperimentError::Spec`].
+    pub fn read(path: &Path) -> Result<Self, ExperimentError> {
+        let text = crate::smt::text::read_settings(path)
+            .map_err(|source| ExperimentError::Read { path: path.to_owned(), source })?;
+        let mut spec: Spec = toml::from_str(&text)
+            .map_err(|source| ExperimentError::Parse { path: path.to_owned(), source: Box::new(source) })?;
+        // Absolute: a run's directory is elsewhere, and so may be the process that goes on with it.
+        let path_here = absolute(path);
+        let folder = path_here.parent().unwrap_or(Path::new(""));
+        let Spec { settings, hunt, coverage, scale, arm, .. } = &mut spec;
+        let coverages = scale.values_mut().map(|scale| &mut scale.coverage).chain(coverage);
+        coverages.for_each(|settings| settings.relative_to(folder));
+        let hunts = scale.values_mut().map(|scale| &mut scale.hunt).chain(arm.iter_mut().map(|arm| &mut arm.hunt));
+        hunts.chain(hunt).for_each(|settings| settings.relative_to(folder));
+        let all =
+            scale.values_mut().map(|scale| &mut scale.settings).chain(arm.iter_mut().map(|arm| &mut arm.settings));
+        all.chain([settings]).for_each(|settings| settings.relative_to(folder));
+        spec.defect.iter_mut().for_each(|defect| defect.relative_to(folder));
+        spec.check().map_err(|reason| ExperimentError::Spec { path: path.to_owned(), reason })?;
+        Ok(spec)
+    }
+
+    /// The arms: those of the grid, then the others.
+    fn arms(&self) -> Vec<Arm> {
+        self.grid.iter().flat_map(Grid::arms).chain(self.arm.iter().cloned()).collect()
+    }
+
+    /// The experiment at one of its scales.
+    ///
+    /// # Errors
+    /// [`ExperimentError::NoScale`]; [`ExperimentError::Config`] if an arm's settings are out of range or end no run.
+    pub fn plan(&self, scale: &str) -> Result<Plan, ExperimentError> {
+        let chosen = self.scale.get(scale).ok_or_else(|| ExperimentError::NoScale {
+            scale: scale.to_owned(),
+            scales: self.scale.keys().cloned().collect::<Vec<_>>().join(", "),
+        })?;
+        let runs = match (&self.hunt, &self.coverage) {
+            (Some(hunt), _) => {
+                Runs::Hunts(Hunts { settings: chosen.hunt.clone().or(hunt.clone()), defects: self.defect.clone() })
+            }
+            (None, Some(coverage)) => {
+                Runs::Coverage(Coverages { settings: chosen.coverage.clone().or(coverage.clone()) })
+            }
+            (None, None) => Runs::Campaigns(Campaigns {
+                baseline: self.baseline.clone().unwrap_or_default(),
+                measure_limit: chosen.measure_limit.unwrap_or_default(),
+                triage: chosen.triage.or(self.triage),
+                settings: chosen.settings.clone().or(self.settings.clone()),
+            }),
+        };
+        let plan = Plan {
+            title: self.title.clone(),
+            reproduces: self.reproduces.clone(),
+            compute: self.compute.clone(),
+            scale: scale.to_owned(),
+            seed: self.seed,
+            repeats: chosen.repeats,
+            arms: self.arms(),
+            runs,
+        };
+        plan.check()?;
+        Ok(plan)
+    }
+}
+
+/// The plan at the scale `small` of a specification that lies beside an empty `seed.smt2`.
+#[cfg(test)]
+pub(super) fn plan_beside_a_seed(text: &str) -> Result<Plan, ExperimentError> {
+    let folder = tempfile::tempdir().expect("a folder");
+    std::fs::write(folder.path().join("seed.smt2"), "").expect("a file");
+    std::fs::write(folder.path().join("spec.toml"), text).expect("a file");
+    Spec::read(&folder.path().join("spec.toml"))?.plan("small")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    pub(super) const SPEC: &str = "title = 'T'\nbaseline = 'a'\ncompute = ['results']\n[settings]\npopulation = 40\n\
+        [scale.small]\nrepeats = 2\nmeasure-limit = '2s'\nsettings = { solver-budget = '10s', population = 8 }\n\
+        [[arm]]\nname = 'a'\n[[arm]]\nname = 'b'\nsettings = { variant = 'random', population = 4 }\n";
+
+    pub(super) fn read(text: &str) -> Result<Spec, ExperimentError> {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("spec.toml");
+        std::fs::write(&path, text).unwrap();
+        Spec::read(&path)
+    }
+
+    #[test]
+    fn an_arm_wins_over_the_scale_and_the_scale_over_the_experiment() {
+        let plan = read(SPEC).unwrap().plan("small").unwrap();
+        let Runs::Campaigns(campaigns) = &plan.runs else { panic!("{plan:?}") };
+        let population = |arm: usize| campaigns.config(&plan.arms[arm], 1).unwrap().population;
+        assert_eq!((population(0), population(1)), (8, 4));
+        assert_eq!(plan.tasks().count(), 4);
+        let seeds: Vec<u64> = plan.tasks().map(|task| plan.seed_of(task.repeat)).collect();
+        assert_eq!(seeds, [1, 1, 2, 2], "repeat by repeat, so that an early end leaves whole repeats");
+    }
+
+    #[test]
+    fn seed_folders_are_those_beside_the_file_wherever_it_is_read_from() {
+        let spec = read(&SPEC.replace("[settings]", "[settings]\nseeds = 'mine'")).unwrap();
+        let Runs::Campaigns(campaigns) = spec.plan("small").unwrap().runs else { panic!("{spec:?}") };
+        let seeds = campaigns.settings.seeds.unwrap();
+        assert!(seeds.is_absolute() && seeds.ends_with("mine"), "{}", seeds.display());
+    }
+
+    #[test]
+    fn a_triage_may_come_later_but_is_then_as_it_is() {
+        let plan = |triage: &str| {
+            let text = SPEC.replace("repeats = 2", &format!("repeats = 2\n{triage}"));
+            read(&text).unwrap().plan("small").unwrap()
+        };
+        let (none, first, second) = (plan(""), plan("triage = { total = '20s' }"), plan("triage = { total = '30s' }"));
+        assert!(first.check_continues(&none).is_ok());
+        assert_eq!(none.check_continues(&first), Err("the settings of arm a".into()));
+        assert_eq!(second.check_continues(&first), Err("the settings of arm a".into()));
+        let written: Plan = toml::from_str(&toml::to_string_pretty(&first).unwrap()).unwrap();
+        assert_eq!(written, first);
+        let Runs::Campaigns(campaigns) = &first.runs else { panic!("{first:?}") };
+        let allowance = campaigns.triage(&first.arms[1]).unwrap().allowance(12.5);
+        assert_eq!(allowance, Duration::from_millis(7500));
+    }
+}

@@ -1,0 +1,167 @@
+//! What of a specification goes together: names, and what only campaigns, hunts or measurements of coverage have.
+
+use super::Spec;
+use crate::defects::hunt::choices::StrategyName;
+use crate::experiments::arm::{check_name, is_default};
+use crate::experiments::compute::{CAMPAIGNS, COVERAGE, Compute, HUNTS};
+
+/// What only campaigns have.
+const FUZZING: &str = "`baseline`, `measure-limit`, `triage` and `settings`";
+
+impl Spec {
+    /// Whether it is one experiment of one kind, with all that this kind needs and nothing of another one; if not, why not.
+    pub(super) fn check(&self) -> Result<(), String> {
+        if self.arm.is_empty() && self.grid.is_none() {
+            return Err("it has no [[arm]]".into());
+        }
+        let arms = self.arms();
+        for (index, arm) in arms.iter().enumerate() {
+            check_name(&arm.name, "an arm")?;
+            if arms[..index].iter().any(|other| other.name == arm.name) {
+                return Err(format!("two arms are called `{}`", arm.name));
+            }
+        }
+        if self.scale.is_empty() {
+            return Err("it has no [scale.NAME]".into());
+        }
+        if let Some((name, _)) = self.scale.iter().find(|(_, scale)| scale.repeats == 0) {
+            return Err(format!("[scale.{name}] needs `repeats` of 1 or more"));
+        }
+        let these = match (&self.hunt, &self.coverage) {
+            (None, None) => CAMPAIGNS,
+            (Some(_), None) => HUNTS,
+            (None, Some(_)) => COVERAGE,
+            (Some(_), Some(_)) => return Err("it has [hunt] and [coverage]: give only one of them".into()),
+        };
+        if let Some(compute) = self.compute.iter().find(|compute| compute.kind() != these) {
+            let (table, others) = (compute.name(), compute.kind());
+            return Err(format!("the table `{table}` is for {others}, but this experiment runs {these}"));
+        }
+        let covering = self.scale.values().any(|scale| !is_default(&scale.coverage))
+            || self.arm.iter().any(|arm| arm.strategy.is_some() || !arm.union.is_empty());
+        if these != COVERAGE && covering {
+            return Err("`strategy` and `union` of an arm, and `coverage`, are for coverage: give [coverage]".into());
+        }
+        match these {
+            HUNTS => self.check_hunts(),
+            COVERAGE => self.check_coverage(),
+            _ => self.check_campaigns(),
+        }
+    }
+
+    fn check_coverage(&self) -> Result<(), String> {
+        if self.fuzzes() {
+            return Err(format!("{FUZZING} are for campaigns, and it has [coverage]"));
+        }
+        if self.hunts() {
+            return Err("`grid`, `defect` and `hunt` are for hunts, and it has [coverage]".into());
+        }
+        let all = self.scale.values().map(|scale| &scale.coverage).chain(&self.coverage);
+        match all.flat_map(|settings| settings.seeds.iter().flatten()).find(|seed| !seed.exists()) {
+            Some(seed) => Err(format!("there is no seed {}", seed.display())),
+            None => Ok(()),
+        }
+    }
+
+    /// Whether it has what only campaigns have.
+    fn fuzzes(&self) -> bool {
+        self.baseline.is_some()
+            || !is_default(&self.settings)
+            || !is_default(&self.triage)
+            || self.scale.values().any(|scale| scale.measure_limit.is_some() || !is_default(&scale.settings))
+            || self.scale.values().any(|scale| !is_default(&scale.triage))
+            || self.arm.iter().any(|arm| !is_default(&arm.settings) || !is_default(&arm.triage))
+    }
+
+    /// Whether it has what only hunts have, besides `[hunt]`.
+    fn hunts(&self) -> bool {
+        self.grid.is_some()
+            || !self.defect.is_empty()
+            || self.scale.values().any(|scale| !is_default(&scale.hunt))
+            || self.arm.iter().any(|arm| !is_default(&arm.hunt) || arm.published.is_some())
+    }
+
+    fn check_campaigns(&self) -> Result<(), String> {
+        match &self.baseline {
+            None => return Err("campaigns need a `baseline`, one of the arms".into()),
+            Some(name) if self.arm.iter().all(|arm| arm.name != *name) => {
+                return Err(format!("the baseline `{name}` is not one of its arms"));
+            }
+            Some(_) => {}
+        }
+        for (name, scale) in &self.scale {
+            if scale.measure_limit.is_none_or(|limit| limit.is_zero()) {
+                return Err(format!("[scale.{name}] needs a `measure-limit` above 0"));
+            }
+        }
+        if self.hunts() {
+            return Err(
+                "`grid`, `defect` and `hunt` are for hunts: add [hunt] with the settings that all hunts share".into()
+            );
+        }
+        Ok(())
+    }
+
+    fn check_hunts(&self) -> Result<(), String> {
+        if self.fuzzes() {
+            return Err(format!("{FUZZING} are for campaigns, and it has [hunt]"));
+        }
+        let all = self.scale.values().map(|scale| &scale.hunt).chain(self.arm.iter().map(|arm| &arm.hunt));
+        let compares = all.chain(&self.hunt).any(|settings| settings.solvers.is_some());
+        if self.defect.is_empty() && !compares {
+            return Err("hunts need a [[defect]] to be found, or `solvers` to be compared on fresh formulas".into());
+        }
+        if let Some(table) = self.compute.iter().find(|table| compares != (**table == Compute::Answers)) {
+            let these = if compares { "compare solvers on fresh formulas" } else { "are for a [[defect]] each" };
+            return Err(format!("the table `{}` does not apply to these hunts, which {these}", table.name()));
+        }
+        for (index, defect) in self.defect.iter().enumerate() {
+            check_name(&defect.name, "a defect")?;
+            if self.defect[..index].iter().any(|other| other.name == defect.name) {
+                return Err(format!("two defects are called `{}`", defect.name));
+            }
+            let is_fresh = self.hunt.as_ref().is_some_and(|hunt| hunt.strategy == Some(StrategyName::Fuzzsmt));
+            if defect.seeds.is_empty() && !is_fresh {
+                return Err(format!("the defect `{}` has no `seeds`", defect.name));
+            }
+            if let Some(seed) = defect.seeds.iter().find(|seed| !seed.exists()) {
+                return Err(format!("the defect `{}` has no seed {}", defect.name, seed.display()));
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::tests::{SPEC, read};
+
+    #[test]
+    fn what_is_wrong_is_named() {
+        let complaint = |text: &str| read(text).unwrap_err().to_string();
+        assert!(complaint(&SPEC.replace("baseline = 'a'", "baseline = 'c'")).contains("`c` is not one of its arms"));
+        assert!(complaint(&SPEC.replace("name = 'b'", "name = 'a'")).contains("two arms are called `a`"));
+        assert!(
+            complaint(&SPEC.replace("name = 'b'", "name = '../b'")).contains("`../b` is not a valid name for an arm")
+        );
+        assert!(complaint(&SPEC.replace("repeats = 2", "repeat = 2")).contains("line 7, column 1"));
+        assert!(complaint(&SPEC.replace("baseline = 'a'\n", "")).contains("campaigns need a `baseline`"));
+        assert!(complaint(&SPEC.replace("measure-limit = '2s'\n", "")).contains("a `measure-limit` above 0"));
+        assert!(complaint(&SPEC.replace("'results'", "'sizes'")).contains("the table `sizes` is for hunts"));
+        let alone = SPEC.replace("name = 'b'", "name = 'b'\ntriage = { budget = '1s' }");
+        assert!(read(&alone).unwrap().plan("small").unwrap_err().to_string().contains("only the scale can enable"));
+        let short = SPEC.replace("repeats = 2", "repeats = 2\ntriage = { total = '10s' }");
+        assert!(read(&short).unwrap().plan("small").unwrap_err().to_string().contains("must be above"));
+        assert!(complaint(&SPEC.replace("name = 'b'", "name = 'b'\nhunt = { depth = 4 }")).contains("are for hunts"));
+        let spec = read(SPEC).unwrap();
+        assert!(spec.plan("large").unwrap_err().to_string().contains("it has small"));
+        let endless = read(&SPEC.replace("solver-budget = '10s', ", "")).unwrap();
+        let mut none = spec.plan("small").unwrap();
+        none.repeats = 0;
+        assert!(none.check().unwrap_err().to_string().contains("1 repeat or more"));
+        let mut last = spec.plan("small").unwrap();
+        last.seed = u64::MAX;
+        assert!(last.check().unwrap_err().to_string().contains("a smaller seed"));
+        assert!(endless.plan("small").unwrap_err().to_string().contains("would never end"));
+    }
+}

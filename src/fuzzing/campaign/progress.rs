@@ -1,0 +1,48 @@
+//! Where a run stands, for whoever watches it.
+
+use std::time::Duration;
+
+use super::{Campaign, Progress};
+use crate::fuzzing::record::format::DefectState::{Candidate, Confirmed, Refuted};
+use crate::fuzzing::record::format::Spent;
+
+impl Campaign<'_> {
+    /// Where the run stands.
+    pub(super) fn progress(&self) -> Progress {
+        let stop = &self.setup.config.stop;
+        let all = self.recorder.defects();
+        let defects = all.count(Confirmed);
+        let members = self.state.population.iter().map(|member| member.known.evaluated.t_score);
+        let standing = Progress {
+            generation: self.state.next_generation(),
+            defects,
+            candidates: all.count(Candidate),
+            explained: all.all().filter(|it| it.state == Candidate && !it.reason.is_empty()).count() as u64,
+            refuted: all.count(Refuted),
+            distinct: self.setup.config.learn.then_some(defects),
+            lines: (!self.setup.lines.line_of_slot.is_empty()).then(|| self.state.archive.covered_lines() as u64),
+            front: self.state.population.iter().filter(|member| member.rank == 0).count() as u64,
+            best_t_score: members.fold(0.0, f64::max),
+            solver_left: stop.solver_budget.map(|budget| {
+                budget.saturating_sub(Duration::from_secs_f64(self.state.totals.charged_seconds.max(0.0)))
+            }),
+            generations: stop.generations,
+            ..Progress::default()
+        };
+        self.advanced(standing, self.clock.spent())
+    }
+
+    /// An earlier progress with what each evaluation changes. The rest takes a pass over all candidates.
+    pub(super) fn advanced(&self, earlier: Progress, spent: Spent) -> Progress {
+        let elapsed = Duration::from_secs_f64(spent.wall_seconds.max(0.0));
+        Progress {
+            evaluations: self.state.totals.evaluations,
+            invalid: self.state.totals.invalid,
+            timeouts: self.state.totals.timeouts,
+            solver_share: (spent.core_seconds > 0.0).then(|| spent.solver_seconds / spent.core_seconds),
+            elapsed,
+            left: self.setup.config.stop.budget.map(|budget| budget.saturating_sub(elapsed)),
+            ..earlier
+        }
+    }
+}

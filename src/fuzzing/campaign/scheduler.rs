@@ -1,0 +1,211 @@
+//! Schedulers: who survives a generation, and who has offspring in the next.
+
+mod lineages;
+
+pub(super) use lineages::Lineages;
+use rustc_hash::FxHashMap;
+
+use super::cell::Cell;
+use super::population::{Known, Member, State};
+use super::selection::Contender;
+use super::{Campaign, CampaignError, retrace};
+use crate::fuzzing::config::Config;
+use crate::fuzzing::search::elites::{self, Candidate, Quality};
+use crate::fuzzing::search::nsga2::crowding::distances;
+use crate::fuzzing::search::nsga2::sort::fronts;
+use crate::fuzzing::search::nsga2::survival::survivors;
+use crate::fuzzing::search::nsga2::tournament::by_dominance;
+use crate::fuzzing::search::nsga2::{Ranked, rank_tournament, trace_crowding};
+use crate::fuzzing::search::single_objective;
+use crate::solvers::evaluate::GLANCE;
+use crate::support::random::{FuzzRng, rng_for};
+
+/// The slot whose generator decides among equally slow ones: no individual's, and not that of the choice of parents.
+const SURVIVAL_SLOT: u32 = u32::MAX - 1;
+/// In an archive of elites there is place for so many cells for each offspring of a generation: some hundred in all.
+const CELLS_PER_OFFSPRING: usize = 5;
+
+/// The value of each feedback.
+pub(super) type Point = Vec<f64>;
+
+pub(super) trait Scheduler: std::fmt::Debug + Sync {
+    /// Positions in the population, which is not empty.
+    fn parents(&self, state: &State, config: &Config, count: usize, rng: &mut FuzzRng) -> Vec<usize>;
+
+    /// Ranks and survivors, in the order of the contenders. The number says how many of the first are parents.
+    fn survivors(
+        &self,
+        campaign: &mut Campaign<'_>,
+        contenders: (&mut [Contender], usize),
+        points: Vec<Point>,
+    ) -> Result<Vec<Ranked>, CampaignError>;
+}
+
+/// By what the members of a front crowd each other.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Crowded {
+    Traces,
+    Counters,
+    Distance,
+    Never,
+}
+
+#[derive(Debug)]
+pub(super) struct Nsga2(pub(super) Crowded);
+
+impl Scheduler for Nsga2 {
+    fn parents(&self, state: &State, config: &Config, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
+        let members = state.population.iter();
+        if state.next_generation() == 1 {
+            return rank_tournament(&members.map(|it| it.rank).collect::<Vec<_>>(), count, rng);
+        }
+        let (points, crowding): (Vec<Point>, Vec<f64>) = members
+            .map(|it| (state.objectives(&it.known, it.coverage_score, config), it.crowding.unwrap_or(0.0)))
+            .unzip();
+        by_dominance(&points, &crowding, count, rng)
+    }
+
+    fn survivors(
+        &self,
+        campaign: &mut Campaign<'_>,
+        (contenders, _): (&mut [Contender], usize),
+        points: Vec<Point>,
+    ) -> Result<Vec<Ranked>, CampaignError> {
+        let size = campaign.setup.config.population as usize;
+        let similarity =
+            |one: usize, other: usize| contenders[one].known.behaviour.similarity(&contenders[other].known.behaviour);
+        Ok(match self.0 {
+            // Algorithm 1, lines 2 to 5: generation 0 is sorted, and nobody is crowded out.
+            _ if campaign.state.generation.is_none() => ranked(&points, &(0..points.len()).collect::<Vec<_>>()),
+            Crowded::Traces => campaign.survive_by_traces(contenders, &points, size)?,
+            Crowded::Counters => survivors(&points, size, |front| trace_crowding(front, &similarity)),
+            Crowded::Distance => survivors(&points, size, |front| distances(front, &points)),
+            Crowded::Never => survivors(&points, size, |front| vec![0.0; front.len()]),
+        })
+    }
+}
+
+/// `StringFuzz`: the best by the first feedback survive, and any of them has offspring.
+#[derive(Debug)]
+pub(super) struct Slowest;
+
+impl Scheduler for Slowest {
+    fn parents(&self, state: &State, _: &Config, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
+        let world: Vec<usize> = (0..state.population.len()).filter(|&it| state.population[it].breeds).collect();
+        single_objective::uniform_parents(world.len(), count, rng).into_iter().map(|it| world[it]).collect()
+    }
+
+    fn survivors(
+        &self,
+        campaign: &mut Campaign<'_>,
+        (contenders, _): (&mut [Contender], usize),
+        points: Vec<Point>,
+    ) -> Result<Vec<Ranked>, CampaignError> {
+        let (config, times) = (campaign.setup.config, points.iter().map(|it| it[0]).collect::<Vec<_>>());
+        let world: Vec<(usize, f64)> =
+            times.iter().copied().enumerate().filter(|&(it, _)| contenders[it].breeds).collect();
+        let survivors = single_objective::survivors(
+            &world,
+            &mut rng_for(config.seed, campaign.state.next_generation(), SURVIVAL_SLOT),
+        );
+        for (index, contender) in contenders.iter_mut().enumerate() {
+            contender.breeds = survivors.contains(&index);
+        }
+        Ok(ranked(&points, &single_objective::slowest(&times, &survivors, config.population as usize)))
+    }
+}
+
+/// The best script of each cell survives.
+#[derive(Debug)]
+pub(super) struct Elites;
+
+impl Scheduler for Elites {
+    fn parents(&self, state: &State, config: &Config, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
+        // A run that learns has no use for children of a candidate: the slow ones nearly always show its defect again.
+        let is_spent = |member: &Member| config.learn && member.known.is_slow((config.limit, state.slow_after));
+        let fruitless: Vec<u32> =
+            state.population.iter().map(|it| if is_spent(it) { u32::MAX } else { it.fruitless }).collect();
+        elites::parents(&fruitless, count, rng)
+    }
+
+    fn survivors(
+        &self,
+        campaign: &mut Campaign<'_>,
+        (contenders, parents): (&mut [Contender], usize),
+        points: Vec<Point>,
+    ) -> Result<Vec<Ranked>, CampaignError> {
+        let cells = campaign.setup.config.population as usize * CELLS_PER_OFFSPRING;
+        let elites = elites::survivors(&campaign.candidates(contenders, parents), parents, cells);
+        for elite in &elites {
+            contenders[elite.index].fruitless = elite.fruitless;
+        }
+        Ok(ranked(&points, &elites.iter().map(|elite| elite.index).collect::<Vec<_>>()))
+    }
+}
+
+impl Campaign<'_> {
+    /// What the archive of elites needs to know of parents and offspring.
+    fn candidates(&self, contenders: &[Contender], parents: usize) -> Vec<Candidate<Cell>> {
+        let config = self.setup.config;
+        let limit = config.limit.as_secs_f64();
+        let place: FxHashMap<u32, usize> =
+            contenders[..parents].iter().zip(0..).map(|(each, index)| (each.known.id(), index)).collect();
+        let of = |(index, contender): (usize, &Contender)| {
+            let Contender { known, coverage_score, fruitless, .. } = contender;
+            let evaluated = &known.evaluated;
+            // One whose slowness is known is as slow as what is given up after a glance.
+            let is_known = self.state.knowledge.occurs_in(&evaluated.individual.script);
+            let most = if is_known { GLANCE } else { 1.0 };
+            let ancestors = if index < parents { &[][..] } else { &evaluated.individual.parents };
+            Candidate {
+                cell: Cell::of(&evaluated.individual.script, evaluated.complexity),
+                quality: Quality {
+                    slow: known.is_slow((config.limit, self.state.slow_after)) && !is_known,
+                    // Eq. 1 is the target's time and its lead.
+                    lead: ((evaluated.t_score - known.target_seconds(config.limit)) / limit).min(most),
+                    rarity: if config.variant.uses_coverage() { *coverage_score } else { 0.0 },
+                    complexity: evaluated.complexity,
+                },
+                parents: ancestors.iter().filter_map(|parent| place.get(&parent.0).copied()).collect(),
+                fruitless: *fruitless,
+            }
+        };
+        contenders.iter().enumerate().map(of).collect()
+    }
+
+    fn survive_by_traces(
+        &mut self,
+        contenders: &[Contender],
+        objectives: &[Point],
+        size: usize,
+    ) -> Result<Vec<Ranked>, CampaignError> {
+        let log = self.setup.source.log(&self.recorder);
+        let similarities = &mut self.state.similarities;
+        let (setup, store) = (&self.setup, self.recorder.traces());
+        let mut failure = None;
+        let ranked = survivors(objectives, size, |front| {
+            let members: Vec<&Known> = front.iter().map(|&index| &contenders[index].known).collect();
+            if let Err(error) = similarities
+                .know(&members, log, setup.pool, setup.similarity, |lost| retrace::retrace(setup, store, lost))
+            {
+                failure.get_or_insert(error);
+            }
+            trace_crowding(front, &|one: usize, other: usize| {
+                similarities.of(&contenders[one].known, &contenders[other].known)
+            })
+        });
+        failure.map_or(Ok(ranked), Err)
+    }
+}
+
+/// Ranks without crowding.
+pub(super) fn ranked(objectives: &[Point], survivors: &[usize]) -> Vec<Ranked> {
+    let mut ranked: Vec<Ranked> = fronts(objectives)
+        .into_iter()
+        .enumerate()
+        .flat_map(|(rank, front)| front.into_iter().map(move |index| (rank, index)))
+        .map(|(rank, index)| Ranked { index, rank, crowding: None, survives: survivors.contains(&index) })
+        .collect();
+    ranked.sort_unstable_by_key(|each| each.index);
+    ranked
+}

@@ -1,0 +1,152 @@
+//! NSGA-II in which offspring first compete with their parent, and a line of descent ends when it stops improving. Without
+//! that, one family of costly but solvable scripts fills the population for good.
+
+use super::{Nsga2, Point, Scheduler};
+use crate::fuzzing::campaign::population::{Known, State};
+use crate::fuzzing::campaign::selection::Contender;
+use crate::fuzzing::campaign::{Campaign, CampaignError};
+use crate::fuzzing::config::Config;
+use crate::fuzzing::search::nsga2::Ranked;
+use crate::support::random::{FuzzRng, below, pick};
+
+/// A source makes at most so many scripts for each member that may have offspring.
+const OFFSPRING_PER_MEMBER: usize = 3;
+/// Few mutations make a script costlier, so the best members need most of the offspring.
+const TOURNAMENT: usize = 8;
+/// After so many offspring that are no better, a member's merit is a quarter; after so many it has no more.
+const PATIENCE: f64 = 4.0;
+const MOST_FRUITLESS: u32 = 24;
+/// A slow child counts as so many: its slow siblings would show the same defect again.
+const SLOW_CHILD: u32 = 8;
+/// Slow scripts have no offspring, but the newest fill up to one part in so many of the population, which is the run's result.
+const SLOW_ONE_IN: u32 = 4;
+/// Work ratio, coverage and complexity.
+const OWN_FEEDBACKS: usize = 3;
+
+#[derive(Debug)]
+pub(in crate::fuzzing::campaign) struct Lineages {
+    pub(in crate::fuzzing::campaign) survival: Nsga2,
+    /// Whether a script on which both solvers do the same work has no offspring. Between two builds, it misses the changed code.
+    pub(in crate::fuzzing::campaign) needs_difference: bool,
+    /// Whether merit is divided by complexity. Any script becomes costly if it grows, but those are answered in the end.
+    pub(in crate::fuzzing::campaign) per_complexity: bool,
+}
+
+impl Lineages {
+    fn may_breed(&self, known: &Known, fruitless: u32, state: &State) -> bool {
+        let differs = known.behaviour.work.is_some_and(|[target, reference]| target != reference);
+        fruitless < MOST_FRUITLESS
+            && known.evaluated.observation.target.answer.is_solved()
+            && (differs || !self.needs_difference || !state.added.is_empty())
+            && !state.knowledge.explains(&known.evaluated.individual.script)
+    }
+
+    /// What members are compared by: the first feedback, and those that a preset or a program adds. In three objectives
+    /// hardly any member dominates another.
+    fn merits(&self, known: &Known, point: &Point, state: &State) -> Point {
+        let complexity = if self.per_complexity { known.evaluated.complexity.max(1) as f64 } else { 1.0 };
+        [&[point[0] / complexity], &point[state.preset.feedbacks.len().min(OWN_FEEDBACKS)..]].concat()
+    }
+}
+
+impl Scheduler for Lineages {
+    fn parents(&self, state: &State, config: &Config, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
+        let mut active = Vec::new();
+        for (index, it) in state.population.iter().enumerate() {
+            if self.may_breed(&it.known, it.fruitless, state) {
+                let mut merits = self.merits(&it.known, &state.objectives(&it.known, it.coverage_score, config), state);
+                merits[0] /= (1.0 + f64::from(it.fruitless) / PATIENCE).powi(2);
+                active.push((index, merits));
+            }
+        }
+        let winner = |_| {
+            let by = below(rng, active.first()?.1.len());
+            let drawn = (0..TOURNAMENT).filter_map(|_| pick(rng, &active));
+            Some(drawn.max_by(|one, other| one.1[by].total_cmp(&other.1[by]))?.0)
+        };
+        (0..count.min(OFFSPRING_PER_MEMBER * active.len())).filter_map(winner).collect()
+    }
+
+    fn survivors(
+        &self,
+        campaign: &mut Campaign<'_>,
+        (contenders, parents): (&mut [Contender], usize),
+        mut points: Vec<Point>,
+    ) -> Result<Vec<Ranked>, CampaignError> {
+        let (state, config) = (&campaign.state, campaign.setup.config);
+        let relative = |(it, point): (&Contender, &Point)| {
+            let parent = it.known.evaluated.individual.parents.first();
+            Relative {
+                parent: parent.and_then(|id| contenders[..parents].iter().position(|it| it.known.id() == id.0)),
+                merits: self.may_breed(&it.known, it.fruitless, state).then(|| self.merits(&it.known, point, state)),
+                is_slow: it.known.is_slow((config.limit, state.slow_after)),
+                fruitless: it.fruitless,
+            }
+        };
+        let mut all: Vec<Relative> = contenders.iter().zip(&points).map(relative).collect();
+        (0..parents).for_each(|parent| compete(&mut all, parent, parents));
+        let mut places = 0..config.population.div_ceil(SLOW_ONE_IN);
+        for ((point, contender), it) in points.iter_mut().zip(contenders.iter_mut()).zip(all).rev() {
+            contender.fruitless = it.fruitless;
+            let breeds = it.merits.is_some() && it.fruitless < MOST_FRUITLESS;
+            if !(breeds || (it.is_slow && places.next().is_some())) {
+                point.fill(f64::MIN);
+            }
+        }
+        self.survival.survivors(campaign, (contenders, parents), points)
+    }
+}
+
+/// A contender within its family.
+struct Relative {
+    parent: Option<usize>,
+    /// `None` if it may not breed.
+    merits: Option<Point>,
+    is_slow: bool,
+    fruitless: u32,
+}
+
+/// Leaves the best of a parent and its children by each merit, and retires the others. The offspring begin at `offspring`.
+fn compete(all: &mut [Relative], parent: usize, offspring: usize) {
+    let mut family: Vec<usize> = (offspring..all.len()).filter(|&it| all[it].parent == Some(parent)).collect();
+    let tries = family.iter().map(|&it| if all[it].is_slow { SLOW_CHILD } else { 1 });
+    let fruitless = all[parent].fruitless.saturating_add(tries.sum());
+    // The last of equals wins.
+    family.push(parent);
+    let best = |by: usize| {
+        let merits = family.iter().filter_map(|&it| Some((it, *all[it].merits.as_ref()?.get(by)?)));
+        Some(merits.max_by(|one, other| one.1.total_cmp(&other.1))?.0)
+    };
+    let winners: Vec<usize> = (0..usize::MAX).map_while(best).collect();
+    for it in family {
+        all[it].fruitless = match (winners.contains(&it), it == parent) {
+            (true, true) => fruitless,
+            (true, false) => fruitless / 2,
+            (false, _) => MOST_FRUITLESS,
+        };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The first is the parent, with two fruitless children so far. One without merits is slow.
+    fn fruitless(merits: &[&[f64]]) -> Vec<u32> {
+        let relative = |it: &&[f64]| {
+            let is_slow = it.is_empty();
+            Relative { parent: Some(0), merits: (!is_slow).then(|| it.to_vec()), is_slow, fruitless: 2 }
+        };
+        let mut all: Vec<Relative> = merits.iter().map(relative).collect();
+        compete(&mut all, 0, 1);
+        all.iter().map(|it| it.fruitless).collect()
+    }
+
+    #[test]
+    fn only_the_best_of_a_family_by_each_merit_goes_on() {
+        let retired = MOST_FRUITLESS;
+        assert_eq!(fruitless(&[&[1.0], &[3.0], &[2.0]]), [retired, 2, retired]);
+        assert_eq!(fruitless(&[&[1.0], &[1.0], &[]]), [3 + SLOW_CHILD, retired, retired]);
+        assert_eq!(fruitless(&[&[2.0, -5.0], &[1.0, -1.0], &[1.0, -9.0]]), [4, 2, retired]);
+    }
+}

@@ -1,0 +1,177 @@
+//! Tell: score parents and offspring, sort them, let the best survive, and record the generation.
+
+use std::sync::Arc;
+
+use super::batch::Batch;
+use super::population::{Known, Member};
+use super::scheduler::Point;
+use super::{Campaign, CampaignError, restore, statistics};
+use crate::fuzzing::config::{Config, CoverageMode, Rescore};
+use crate::fuzzing::record::format::EvaluationRow;
+use crate::fuzzing::search::CoverageObjective;
+use crate::fuzzing::search::nsga2::Ranked;
+use crate::solvers::coverage::{Archive, Mode, Rarity, reward};
+use crate::solvers::evaluate::behaviour::rarities;
+
+/// One of parents and offspring together (Algorithm 1, line 9).
+pub(super) struct Contender {
+    pub(super) known: Known,
+    pub(super) coverage_score: f64,
+    pub(super) fruitless: u32,
+    pub(super) breeds: bool,
+}
+
+impl Contender {
+    /// As one who survives.
+    pub(super) fn member(self, ranked: &Ranked) -> Member {
+        let Contender { known, coverage_score, fruitless, breeds } = self;
+        Member { known, coverage_score, rank: ranked.rank, crowding: ranked.crowding, fruitless, breeds }
+    }
+}
+
+/// Which reading of Algorithm 2 a configuration asks for.
+pub(super) fn reward_mode(config: &Config) -> Mode {
+    match config.coverage_mode {
+        CoverageMode::Snapshot => Mode::Prose,
+        CoverageMode::Paper => Mode::Printed,
+    }
+}
+
+impl Campaign<'_> {
+    /// Ends a generation.
+    pub(super) fn tell(&mut self, batch: Batch) -> Result<(), CampaignError> {
+        let generation = self.state.next_generation();
+        let (offspring, mut rows): (Vec<Known>, Vec<EvaluationRow>) = batch.evaluated.into_values().unzip();
+        self.pay_for(&offspring);
+        for row in &rows {
+            self.state.note_row(row);
+        }
+        self.save_suspects(offspring.iter())?;
+        let parents = self.state.population.len();
+        let mut contenders = self.score(offspring);
+        let points: Vec<Point> = contenders
+            .iter()
+            .map(|it| self.state.objectives(&it.known, it.coverage_score, self.setup.config))
+            .collect();
+        let ranked = self.state.preset.scheduler.survivors(self, (&mut contenders, parents), points)?;
+        for row in &mut rows {
+            let found = contenders.iter().zip(&ranked).find(|(contender, _)| contender.known.id() == row.id);
+            if let Some((contender, ranked)) = found {
+                row.coverage_score =
+                    contender.known.evaluated.observation.coverage.as_ref().map(|_| contender.coverage_score);
+                row.rank = Some(ranked.rank);
+                row.crowding = ranked.crowding;
+            }
+            row.survives = Some(found.is_some_and(|(_, ranked)| ranked.survives));
+        }
+        let fronts = ranked.iter().map(|each| each.rank + 1).max().unwrap_or(0);
+        self.state.population = contenders
+            .into_iter()
+            .zip(&ranked)
+            .filter(|(_, ranked)| ranked.survives)
+            .map(|(contender, ranked)| contender.member(ranked))
+            .collect();
+        self.state.generation = Some(generation);
+        let row = statistics::generation_row(&self.state, self.setup.config, &rows, fronts);
+        self.state.note_mean_t_score(row.mean_t_score, generation);
+        self.record_generation(&rows, &row, batch.cut_short.is_some())?;
+        tracing::info!(
+            generation,
+            evaluations = row.total_evaluations,
+            mean_t_score = row.mean_t_score,
+            total_lines = row.total_lines,
+            candidates = row.candidates,
+            wall_seconds = self.clock.spent().wall_seconds,
+            "generation ended"
+        );
+        self.setup.monitor.generation(&row, &self.progress());
+        Ok(())
+    }
+
+    /// Adds the solver time of a generation to the totals: in slot order, so that the sum does not depend on who was ready first.
+    pub(super) fn pay_for(&mut self, offspring: &[Known]) {
+        let solver_seconds = |known: &Known| known.evaluated.observation.solver_seconds;
+        self.state.totals.solver_seconds += offspring.iter().map(solver_seconds).sum::<f64>();
+        self.state.totals.charged_seconds += offspring.iter().map(|known| self.charge(known)).sum::<f64>();
+    }
+
+    /// CPU seconds that the search pays for an evaluation.
+    pub(super) fn charge(&self, known: &Known) -> f64 {
+        let observation = &known.evaluated.observation;
+        match self.recorder.screening().ladder {
+            // Each step of the ladder.
+            Some(_) => observation.solver_seconds,
+            None => observation.charged_seconds(self.setup.config.variant.needs()),
+        }
+    }
+
+    fn record_generation(
+        &mut self,
+        rows: &[EvaluationRow],
+        row: &crate::fuzzing::record::format::GenerationRow,
+        cut_short: bool,
+    ) -> Result<(), CampaignError> {
+        let spent = self.clock.spent();
+        if cut_short {
+            // No checkpoint: a resumed run goes back to before this generation, and completes it.
+            self.recorder.stopped(rows, row, self.state.similarities.used(), spent)?;
+            return Ok(());
+        }
+        let alive: rustc_hash::FxHashSet<u32> = self.state.population.iter().map(|member| member.known.id()).collect();
+        let similarities = self.state.similarities.end_generation(|id| alive.contains(&id));
+        self.recorder.generation(rows, row, &similarities, spent)?;
+        if self.recorder.is_checkpoint_due() || self.reason_to_stop().is_some() {
+            self.recorder.checkpoint(&restore::checkpoint(&self.state))?;
+        }
+        Ok(())
+    }
+
+    /// Parents and valid offspring with their coverage scores; raises the archive to the offspring's counts.
+    pub(super) fn score(&mut self, offspring: Vec<Known>) -> Vec<Contender> {
+        let config = self.setup.config;
+        let mode = reward_mode(config);
+        let rescore = config.rescore == Rescore::EachGeneration;
+        let parents = std::mem::take(&mut self.state.population);
+        let archive = &mut self.state.archive;
+        let one_by_one = config.coverage_mode == CoverageMode::Paper;
+        let mut contenders: Vec<Contender> = Vec::with_capacity(parents.len() + offspring.len());
+        for parent in parents {
+            let coverage_score = if rescore { score(&parent.known, archive, mode) } else { parent.coverage_score };
+            let Member { known, fruitless, breeds, .. } = parent;
+            contenders.push(Contender { known, coverage_score, fruitless, breeds });
+        }
+        for known in offspring.into_iter().filter(|known| known.evaluated.valid) {
+            let coverage_score = score(&known, archive, mode);
+            if one_by_one {
+                merge(archive, &known);
+            }
+            contenders.push(Contender { known, coverage_score, fruitless: 0, breeds: true });
+        }
+        if !one_by_one {
+            for contender in &contenders {
+                merge(archive, &contender.known);
+            }
+        }
+        if config.variant.coverage_objective() == Some(CoverageObjective::Rarity) {
+            let rarity = Rarity::among(contenders.iter().filter_map(|contender| contender.known.coverage()));
+            for contender in &mut contenders {
+                contender.coverage_score = contender.known.coverage().map_or(0.0, |counts| rarity.score(counts));
+            }
+        }
+        if contenders.iter().all(|it| it.known.coverage().is_none()) {
+            let scores = rarities(&contenders.iter().map(|it| &it.known.behaviour).collect::<Vec<_>>());
+            contenders.iter_mut().zip(scores).for_each(|(it, score)| it.coverage_score = score);
+        }
+        contenders
+    }
+}
+
+fn score(known: &Known, archive: &Archive, mode: Mode) -> f64 {
+    known.evaluated.observation.coverage.as_ref().map_or(0.0, |counts| reward(counts, archive, mode))
+}
+
+fn merge(archive: &mut Archive, known: &Known) {
+    if let Some(counts) = &known.evaluated.observation.coverage {
+        archive.merge(&Arc::clone(counts));
+    }
+}

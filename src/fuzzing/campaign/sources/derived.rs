@@ -1,0 +1,124 @@
+//! Sources of scripts that are made of the parents which the scheduler chooses.
+
+use std::ops::Range;
+
+use super::{Bred, Generation, ScriptSource};
+use crate::fuzzing::campaign::mutators;
+use crate::fuzzing::search::single_objective::{self, MUTATION_ROUNDS};
+use crate::smt::operator::Context;
+use crate::smt::operator::mutation::{Mutator, mutate_once};
+use crate::smt::operator::offspring::{Variation, offspring};
+use crate::smt::operator::storm::assignment::Assignments;
+use crate::smt::operator::storm::{Bounds, Pools, prepared};
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::individual::{Individual, Origin};
+use crate::support::random::FuzzRng;
+
+/// STORM's instances stay about as small as their parents.
+const STORM_BOUNDS: Bounds = Bounds { depth: 1, assertions: 4 };
+
+impl<'a> Generation<'a> {
+    fn context(&self) -> Context<'a> {
+        Context { fragment: self.setup.fragment, grammar: self.setup.grammar }
+    }
+
+    fn parents(&self, slots: &Range<u32>) -> Vec<&'a Individual> {
+        // No individual has such a slot.
+        let (state, rng) = (self.state, &mut self.rng(u32::MAX - 2 * slots.start));
+        let chosen = state.preset.scheduler.parents(state, self.setup.config, slots.len(), rng);
+        chosen.into_iter().map(|index| state.population[index].individual()).collect()
+    }
+
+    /// Fills each slot with a changed copy of one parent. `change` names its operator, or gives up.
+    fn mutate(&mut self, slots: Range<u32>, change: impl Fn(&mut Script, &mut FuzzRng) -> Option<&'static str>) {
+        for (parent, slot) in self.parents(&slots).into_iter().zip(slots) {
+            self.draw(slot, |rng| {
+                let mut script = parent.script.clone();
+                let operator = change(&mut script, rng)?;
+                Some(Bred { origin: Origin::Mutation, parents: vec![parent.id], ..Bred::new(slot, script, operator) })
+            });
+        }
+    }
+}
+
+/// Crossover and mutation (Algorithm 1, lines 7 and 19).
+#[derive(Debug)]
+pub(in crate::fuzzing::campaign) struct Children;
+
+impl ScriptSource for Children {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let Generation { setup, state, number, .. } = *generation;
+        let (config, parents) = (setup.config, generation.parents(&slots));
+        let scripts: Vec<&Script> = parents.iter().map(|parent| &parent.script).collect();
+        let variation = Variation {
+            crossover_probability: config.crossover,
+            mutation_probability: config.mutation,
+            mutators: mutators::of(config),
+            fresh: setup.fresh,
+        };
+        let children =
+            offspring(&scripts, &variation, config.seed, number, &generation.context(), &|it| state.seen.contains(&it));
+        for (child, slot) in children.into_iter().zip(slots) {
+            let origin = match (child.crossed, child.mutations.is_empty()) {
+                _ if child.parents.is_empty() => Origin::Generated,
+                (true, true) => Origin::Crossover,
+                (true, false) => Origin::CrossoverMutation,
+                (false, _) => Origin::Mutation,
+            };
+            generation.add(Bred {
+                slot,
+                fingerprint: child.fingerprint,
+                origin,
+                operator: child.mutations.last().copied().unwrap_or_default().to_owned(),
+                parents: child.parents.iter().map(|&parent| parents[parent].id).collect(),
+                script: child.script,
+            });
+        }
+    }
+}
+
+/// The `StringFuzz` baseline: each child is a survivor after four rounds of mutation. Its world has a size of its own.
+#[derive(Debug)]
+pub(in crate::fuzzing::campaign) struct Stringbreak;
+
+impl ScriptSource for Stringbreak {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let (context, mutators) = (generation.context(), mutators::of(generation.setup.config));
+        let count = single_objective::children(generation.state.population.iter().filter(|it| it.breeds).count());
+        generation.mutate(slots.start..slots.start + count as u32, |script, rng| {
+            Some(
+                (0..MUTATION_ROUNDS)
+                    .filter_map(|_| mutate_once(script, mutators, rng, &context))
+                    .last()
+                    .unwrap_or_default(),
+            )
+        });
+    }
+}
+
+/// Parents after one of these mutations.
+#[derive(Debug)]
+pub(in crate::fuzzing::campaign) struct Mutants(pub(in crate::fuzzing::campaign) &'static [&'static dyn Mutator]);
+
+impl ScriptSource for Mutants {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let context = generation.context();
+        generation.mutate(slots, |script, rng| mutate_once(script, self.0, rng, &context));
+    }
+}
+
+/// Satisfiable combinations of a parent's formulas.
+#[derive(Debug)]
+pub(in crate::fuzzing::campaign) struct Storm;
+
+impl ScriptSource for Storm {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let fragment = generation.setup.fragment;
+        generation.mutate(slots, |script, rng| {
+            let seed = prepared(script)?;
+            let assignment = Assignments::of(&seed).draw(rng);
+            *script = Pools::under(seed, &assignment, STORM_BOUNDS, rng)?.instance(STORM_BOUNDS, false, rng);
+            fragment.admits(script).is_ok().then_some("storm")
+        });
+    }
+}

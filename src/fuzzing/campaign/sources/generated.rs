@@ -1,0 +1,149 @@
+//! Sources of scripts without parents.
+
+use std::ops::Range;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use super::{Bred, Generation, ScriptSource};
+use crate::fuzzing::campaign::Setup;
+use crate::fuzzing::campaign::population::State;
+use crate::smt::generator::small::Small;
+use crate::smt::operator::local::extend_leaves;
+use crate::solvers::evaluate::individual::Origin;
+use crate::support::random::{below, between};
+
+/// An extended script begins as one of the first 2^k small ones, for a k between these, and gets so many further leaves.
+const EXTENDED_AMONG: (u32, u32) = (7, 12);
+const FURTHER_LEAVES: (u32, u32) = (2, 6);
+
+/// The run's generator.
+#[derive(Debug)]
+pub(in crate::fuzzing::campaign) struct Fresh;
+
+impl ScriptSource for Fresh {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let fresh = generation.setup.fresh;
+        for slot in slots {
+            generation.draw(slot, |rng| Some(Bred::new(slot, fresh.generate(rng), "")));
+        }
+    }
+
+    fn is_independent(&self) -> bool {
+        true
+    }
+}
+
+/// Fresh scripts, most of them without the operators of a known cause.
+#[derive(Debug)]
+pub(in crate::fuzzing::campaign) struct Immigrants;
+
+impl ScriptSource for Immigrants {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let fresh = generation.setup.fresh;
+        for slot in slots {
+            generation.draw_unexplained(slot, |rng| Some(Bred::new(slot, fresh.generate(rng), "")));
+        }
+    }
+
+    fn is_independent(&self) -> bool {
+        true
+    }
+}
+
+fn small_scripts<'a>(setup: &Setup<'_>, state: &'a State) -> MutexGuard<'a, Small> {
+    let small = state.small.get_or_init(|| Mutex::new(Small::new(setup.fragment, setup.config.seed)));
+    small.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// All small scripts, the smallest first, but those with a known defect.
+#[derive(Debug)]
+pub(in crate::fuzzing::campaign) struct Smallest;
+
+impl ScriptSource for Smallest {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let Generation { setup, state, number, .. } = *generation;
+        let mut small = small_scripts(setup, state);
+        for (slot, place) in slots.clone().zip(state.small_skipped + (number as usize - 1) * slots.len()..) {
+            let script = small.nth(place);
+            if let Some(script) = script.filter(|it| !state.knowledge.occurs_in(it)) {
+                generation.add(Bred::new(slot, script, "small"));
+            }
+        }
+    }
+
+    fn is_independent(&self) -> bool {
+        true
+    }
+
+    fn is_enumerated(&self) -> bool {
+        true
+    }
+}
+
+/// Small scripts whose leaves become short concatenations, sums or products. Most reduced defects have this form, and the
+/// enumeration does not get that far in a run.
+#[derive(Debug)]
+pub(in crate::fuzzing::campaign) struct Extended;
+
+impl ScriptSource for Extended {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let Generation { setup, state, .. } = *generation;
+        let mut small = small_scripts(setup, state);
+        for slot in slots {
+            generation.draw_unexplained(slot, |rng| {
+                let among = 1 << between(rng, EXTENDED_AMONG.0, EXTENDED_AMONG.1);
+                let mut script = small.nth(below(rng, among))?;
+                let literals = small.literals(&mut script.terms);
+                extend_leaves(&mut script, between(rng, FURTHER_LEAVES.0, FURTHER_LEAVES.1), &literals, rng)?;
+                setup.fragment.admits(&script).is_ok().then(|| Bred::new(slot, script, "extended"))
+            });
+        }
+    }
+
+    fn is_independent(&self) -> bool {
+        true
+    }
+}
+
+/// Scripts that aim at missing rewrites.
+#[derive(Debug)]
+pub(in crate::fuzzing::campaign) struct Probes {
+    pub(in crate::fuzzing::campaign) share: f64,
+}
+
+impl ScriptSource for Probes {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        for (slot, script) in slots.zip(&generation.state.knowledge.probes) {
+            if generation.setup.fragment.admits(script).is_ok() {
+                generation.add(Bred::new(slot, script.clone(), "probe"));
+            }
+        }
+    }
+
+    fn is_enumerated(&self) -> bool {
+        true
+    }
+
+    fn probing_share(&self) -> Option<f64> {
+        Some(self.share)
+    }
+}
+
+/// The theories of the run's schedule.
+#[derive(Debug)]
+pub(in crate::fuzzing::campaign) struct Theories;
+
+impl ScriptSource for Theories {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let (setup, Some(schedule)) = (generation.setup, &generation.state.schedule) else { return };
+        for (slot, (source, mut next)) in slots.clone().zip(schedule.turns(slots.len() as u32)) {
+            generation.draw(slot, |rng| {
+                // In place of a seed that was seen comes a mutant.
+                let number = std::mem::replace(&mut next, u32::MAX);
+                let (script, name) = schedule.script((source, number), setup, rng);
+                let seed = setup.seeds.get(number as usize).filter(|(_, seed)| *seed == script);
+                let origin = seed.map_or(Origin::Generated, |(file, _)| Origin::Seed(file.clone()));
+                Some(Bred { origin, ..Bred::new(slot, script, name) })
+            });
+        }
+    }
+}

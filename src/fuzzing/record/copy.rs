@@ -1,0 +1,57 @@
+//! A copy of what a run's search recorded, for a replay that cannot make it again.
+
+use std::fs;
+use std::path::Path;
+
+use crate::support::storage::{RecordError, RunDirectory, names};
+
+/// What a replay writes besides its beginning, in the order in which a run writes it: the summary comes last.
+const OF_THE_SEARCH: [&str; 16] = [
+    names::OBSERVATIONS,
+    names::EVALUATIONS,
+    names::GENERATIONS,
+    names::KNOWN,
+    names::STORE,
+    names::CANDIDATES,
+    names::DEFECTS,
+    names::SUSPECTS,
+    names::SUSPECT_TABLE,
+    names::INTERNAL_ERRORS,
+    names::CHECKPOINT,
+    names::POPULATION,
+    names::FRONT,
+    names::COVERAGE,
+    names::TRACEFILE,
+    names::SUMMARY,
+];
+
+/// Replaces what the search recorded in `to` by what it recorded in the run directory `from`.
+///
+/// # Errors
+/// [`RecordError::Read`], [`RecordError::Write`].
+pub(crate) fn copy_search(from: &Path, to: &RunDirectory) -> Result<(), RecordError> {
+    for name in OF_THE_SEARCH {
+        let (source, target) = (from.join(name), to.path(name));
+        if target.is_dir() {
+            fs::remove_dir_all(&target).and_then(|()| fs::create_dir(&target)).map_err(RecordError::write(&target))?;
+        } else if target.exists() {
+            fs::remove_file(&target).map_err(RecordError::write(&target))?;
+        }
+        if source.exists() {
+            copy(&source, &target)?;
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn copy(source: &Path, target: &Path) -> Result<(), RecordError> {
+    if !source.is_dir() {
+        return fs::copy(source, target).map(drop).map_err(RecordError::write(target));
+    }
+    fs::create_dir_all(target).map_err(RecordError::write(target))?;
+    for entry in fs::read_dir(source).map_err(RecordError::read(source))? {
+        let entry = entry.map_err(RecordError::read(source))?;
+        copy(&entry.path(), &target.join(entry.file_name()))?;
+    }
+    Ok(())
+}

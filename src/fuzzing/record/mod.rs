@@ -1,0 +1,43 @@
+//! The run directory: the only place that writes results.
+//!
+//! Truth is the *observation log* (`observations/log`): one checksummed frame per evaluation, appended as it happens,
+//! and one per finished generation. Everything else can be made again from it and the configuration; the CSV files and
+//! the checkpoint are there for people and for speed. Rows are flushed one by one, whole files are replaced atomically.
+
+mod beginning;
+mod checkpoint;
+mod copy;
+mod defects;
+pub mod format;
+mod frame;
+mod journal;
+mod lessons;
+mod log;
+pub(crate) mod migrated;
+mod reader;
+mod recorder;
+mod result;
+mod result_set;
+mod scripts;
+mod suspects;
+mod traces;
+
+pub use beginning::{read_environment, read_lines, read_seeds};
+pub(crate) use beginning::{read_screening, write_screening};
+pub use checkpoint::Checkpoint;
+pub(crate) use copy::copy_search;
+pub(crate) use defects::INSTANCE;
+pub(crate) use defects::NOT_SLOW;
+pub use defects::{
+    BY_TRIAGE, DefectStore, Findings, RunList, SearchRuns, open_defects, read_confirmation, read_defect,
+};
+pub use journal::{Journal, TOLD};
+pub use lessons::{Lesson, read_lessons};
+pub(crate) use log::Climbed;
+pub use log::{Damage, ObservationLog, Recorded, Similarities, StoppedWithin};
+pub use reader::{DefectRun, RecordedDefect, read_defects, read_members, read_population, read_summary};
+pub use recorder::{OBSERVATION_LOG, Recorder};
+pub use result_set::ResultSet;
+pub(crate) use scripts::ScriptLog;
+pub use suspects::{path_of as suspect_path, read_suspects};
+pub use traces::TraceStore;

@@ -1,0 +1,334 @@
+//! What a campaign writes, in the order in which it has to be written to survive a kill at any moment.
+
+mod evaluations;
+mod generations;
+
+use std::collections::BTreeMap;
+use std::time::Instant;
+
+use super::Climbed;
+use super::beginning;
+use super::checkpoint::Checkpoint;
+use super::defects::{DefectStore, Findings, RunList, SearchRuns};
+use super::format::{
+    Aftermath, CoverageRow, DefectRecord, DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, LineTable,
+    Spent, Summary, SuspectRow,
+};
+use super::lessons::{Lesson, LessonStore};
+use super::log::ObservationLog;
+use super::reader::read_summary;
+use super::result;
+use super::scripts::ScriptLog;
+use super::suspects::SuspectStore;
+use super::traces::TraceStore;
+use crate::defects::oracle::performance::RunRow;
+use crate::defects::oracle::suspicion::Suspicion;
+use crate::fuzzing::config::{Config, Screening};
+use crate::support::storage::table::Table;
+use crate::support::storage::{RecordError, RunDirectory, internal_errors, names, version};
+
+/// The log within `observations/`.
+pub const OBSERVATION_LOG: &str = "log";
+/// The traces within `observations/`.
+const TRACES: &str = "traces";
+
+/// Writes a run directory.
+#[derive(Debug)]
+pub struct Recorder {
+    directory: RunDirectory,
+    log: ObservationLog,
+    evaluations: Table<EvaluationRow>,
+    generations: Table<GenerationRow>,
+    traces: TraceStore,
+    defects: DefectStore,
+    suspects: SuspectStore,
+    lessons: LessonStore,
+    scripts: ScriptLog,
+    /// Where the rows of the current generation begin in `evaluations.csv`.
+    generation_start: u64,
+    /// What the ladder added in that generation, by individual.
+    work: BTreeMap<u32, Climbed>,
+    screening: Screening,
+    /// When the last checkpoint was written.
+    checkpointed: Option<Instant>,
+}
+
+impl Recorder {
+    /// Begins a record in a new directory. `seeds` are the names and texts of the seeds that were admitted: the user's
+    /// folder may be another one when the run is resumed or replayed.
+    ///
+    /// # Errors
+    /// [`RecordError::Write`].
+    pub fn create(
+        directory: RunDirectory,
+        config: &Config,
+        environment: &Environment,
+        lines: &LineTable,
+        seeds: &[(String, String)],
+    ) -> Result<Self, RecordError> {
+        beginning::write(&directory, config, environment, lines, seeds)?;
+        Self::open(directory)
+    }
+
+    /// Goes on in the directory of an earlier run. The checkpoint is `None` if there is none or it is of no use (then
+    /// the reason is given); the run then begins anew on the recorded evaluations.
+    ///
+    /// # Errors
+    /// [`RecordError`].
+    pub fn resume(
+        directory: RunDirectory,
+        config: &Config,
+    ) -> Result<(Self, Result<Option<Checkpoint>, RecordError>), RecordError> {
+        let mut checkpoint = Checkpoint::read(&directory.path(names::CHECKPOINT));
+        version::stamp(directory.root())?;
+        // When to stop may have changed, and the next resume is to know.
+        beginning::write_config(&directory, config)?;
+        let mut recorder = Self::open(directory)?;
+        if let Ok(Some(Checkpoint { record, .. })) = &checkpoint {
+            let generation = record.generation;
+            let rows = recorder.evaluations.keep_while(|row| row.generation <= generation)?;
+            let generations = recorder.generations.keep_while(|row| row.generation <= generation)?;
+            if rows != record.evaluations || generations != u64::from(generation) + 1 {
+                let path = recorder.directory.path(names::EVALUATIONS);
+                checkpoint = Err(RecordError::damaged(&path, "it lacks rows of finished generations"));
+            }
+        }
+        if !matches!(checkpoint, Ok(Some(_))) {
+            recorder.begin_anew()?;
+        }
+        let last = checkpoint.as_ref().ok().and_then(Option::as_ref).map(|checkpoint| checkpoint.record.generation);
+        recorder.suspects.keep_until(last)?;
+        // What was learned after the last recorded generation is known from the next one on.
+        let next = recorder.log.last_generation().map(|last| last + 1);
+        recorder.lessons.keep_until(next)?;
+        recorder.begin_generation();
+        Ok((recorder, checkpoint))
+    }
+
+    /// Opens the record as it is.
+    pub(crate) fn open(directory: RunDirectory) -> Result<Self, RecordError> {
+        let observations = directory.path(names::OBSERVATIONS);
+        let screening = beginning::read_screening(directory.root())?;
+        let further = match (screening.ladder, screening.compares_work) {
+            (None, _) => &[][..],
+            (_, false) => &[beginning::WORK_COLUMN],
+            (_, true) => &[beginning::WORK_COLUMN, "work_ratio", "counters"],
+        };
+        let evaluations = Table::with_columns(&directory.path(names::EVALUATIONS), further)?;
+        Ok(Recorder {
+            screening,
+            work: BTreeMap::new(),
+            checkpointed: None,
+            log: ObservationLog::open(&observations.join(OBSERVATION_LOG))?,
+            generations: Table::open(&directory.path(names::GENERATIONS))?,
+            traces: TraceStore::open(&observations.join(TRACES))?,
+            defects: DefectStore::open(&directory.path(names::CANDIDATES), &directory.path(names::DEFECTS))?,
+            suspects: SuspectStore::open(directory.root())?,
+            lessons: LessonStore::open(directory.root())?,
+            scripts: ScriptLog::open(directory.root())?,
+            generation_start: evaluations.position(),
+            evaluations,
+            directory,
+        })
+    }
+
+    /// The run directory.
+    pub fn directory(&self) -> &RunDirectory {
+        &self.directory
+    }
+
+    /// How the run screens its scripts.
+    pub(crate) fn screening(&self) -> &Screening {
+        &self.screening
+    }
+
+    /// Ends the recording, and keeps the lock.
+    pub(crate) fn into_directory(self) -> RunDirectory {
+        self.directory
+    }
+
+    /// The evaluations recorded so far.
+    pub fn log(&self) -> &ObservationLog {
+        &self.log
+    }
+
+    /// What is to be told of damage to the record, a sentence each.
+    pub fn notes(&self) -> Vec<String> {
+        self.log.notes()
+    }
+
+    /// Forgets the checkpoint that [`Recorder::resume`] gave: the run begins anew on the recorded evaluations.
+    ///
+    /// # Errors
+    /// [`RecordError::Write`].
+    pub fn begin_anew(&mut self) -> Result<(), RecordError> {
+        self.evaluations.keep_while(|_| false)?;
+        self.generations.keep_while(|_| false)?;
+        self.suspects.keep_until(None)?;
+        self.begin_generation();
+        Ok(())
+    }
+
+    /// Records that the run breeds others than it bred before, from this generation and this individual on.
+    ///
+    /// # Errors
+    /// [`RecordError::Write`].
+    pub fn rebred(&mut self, generation: u32, first_id: u32, spent: Spent) -> Result<(), RecordError> {
+        self.log.append_rebred(generation, first_id, spent)?;
+        self.traces.keep_only(|id| id < first_id)
+    }
+
+    /// The traces of the living.
+    pub fn traces(&self) -> &TraceStore {
+        &self.traces
+    }
+
+    /// The suspicions so far.
+    pub fn defects(&self) -> &DefectStore {
+        &self.defects
+    }
+
+    pub(crate) fn folders(&mut self) -> &mut DefectStore {
+        &mut self.defects
+    }
+
+    /// Saves a candidate.
+    ///
+    /// # Errors
+    /// [`RecordError::Write`].
+    pub fn candidate(
+        &mut self,
+        record: DefectRecord,
+        instance: &str,
+        runs: &SearchRuns<'_>,
+    ) -> Result<(), RecordError> {
+        self.defects.add(record, instance, runs)
+    }
+
+    /// Whether a script of this class raises a suspicion that none of its class has raised.
+    pub fn wants_suspect(&self, suspicion: Suspicion, class: &str) -> bool {
+        self.suspects.wants(suspicion, class)
+    }
+
+    /// Whether there are scripts on which a solver may be wrong.
+    pub fn has_suspects(&self) -> bool {
+        !self.suspects.is_empty()
+    }
+
+    /// Saves a script on which a solver may be wrong.
+    ///
+    /// # Errors
+    /// [`RecordError::Write`].
+    pub fn suspect(&mut self, row: &SuspectRow, script: &str) -> Result<(), RecordError> {
+        self.suspects.add(row, script)
+    }
+
+    /// Keeps the script on which this program itself failed, with what the failure said.
+    ///
+    /// # Errors
+    /// [`RecordError::Write`].
+    pub fn internal_error(&self, id: u32, message: &str, script: &str) -> Result<(), RecordError> {
+        let folder = self.directory.path(names::INTERNAL_ERRORS);
+        internal_errors::keep(&folder, &id.to_string(), message, script)
+    }
+
+    /// How many scripts this program failed on.
+    pub fn internal_errors(&self) -> u64 {
+        internal_errors::count(&self.directory.path(names::INTERNAL_ERRORS))
+    }
+
+    /// Takes over how the confirmations of the run in `root` ended, whose evaluations this run repeats.
+    ///
+    /// # Errors
+    /// [`RecordError`] if they cannot be read, or written here.
+    pub fn adopt_confirmations(&mut self, root: &std::path::Path) -> Result<(), RecordError> {
+        if root == self.directory.root() {
+            return Ok(());
+        }
+        if root.join(names::STORE).is_file() {
+            super::copy::copy(&root.join(names::STORE), &self.directory.path(names::STORE))?;
+        }
+        self.defects.adopt(&[root.join(names::CANDIDATES), root.join(names::DEFECTS)])
+    }
+
+    /// What came after the search when this run stopped last, and the wall seconds of it; nothing of a new run, or of one
+    /// whose summary cannot be read.
+    pub fn afterwards(&self) -> (Aftermath, f64) {
+        let summary = read_summary(self.directory.root()).ok().flatten();
+        summary.map(|summary| (summary.aftermath, summary.afterwards_seconds)).unwrap_or_default()
+    }
+
+    /// What the run had used when it stopped last: the log does not have what was confirmed after its last record, but the
+    /// summary has, where there is one.
+    pub fn spent(&self) -> Spent {
+        let logged = self.log.spent();
+        let Ok(Some(summary)) = read_summary(self.directory.root()) else { return logged };
+        Spent {
+            wall_seconds: logged.wall_seconds.max(summary.wall_seconds),
+            core_seconds: logged.core_seconds.max(summary.total_core_seconds),
+            solver_seconds: logged.solver_seconds.max(summary.solver_core_seconds),
+            ..logged
+        }
+    }
+
+    /// What the run has learned so far.
+    pub fn lessons(&self) -> &[Lesson] {
+        self.lessons.all()
+    }
+
+    /// Keeps a lesson, unless it is kept already.
+    ///
+    /// # Errors
+    /// [`RecordError::Write`].
+    pub fn lesson(&mut self, lesson: &Lesson) -> Result<(), RecordError> {
+        self.lessons.add(lesson)
+    }
+
+    /// Begins, or goes on with, the confirmation of a script of a suspicion: the runs that need not be made again, and the list
+    /// for the others.
+    ///
+    /// # Errors
+    /// [`RecordError::Read`], [`RecordError::Write`].
+    pub fn begin_confirmation(&self, number: u32, script: &str) -> Result<(Vec<RunRow>, RunList), RecordError> {
+        self.defects.begin_confirmation(number, script)
+    }
+
+    /// Opens the list of the runs that confirm a suspicion's script as it was found.
+    ///
+    /// # Errors
+    /// [`RecordError::Read`], [`RecordError::Write`].
+    pub fn confirmation(&self, number: u32, known: &[RunRow]) -> Result<RunList, RecordError> {
+        self.defects.run_list(number, known)
+    }
+
+    /// Records how a confirmation ended.
+    ///
+    /// # Errors
+    /// [`RecordError::Write`].
+    pub fn conclude(
+        &mut self,
+        number: u32,
+        state: DefectState,
+        reason: String,
+        runs: &[RunRow],
+        findings: Findings<'_>,
+    ) -> Result<(), RecordError> {
+        self.defects.conclude(number, state, reason, runs, findings)
+    }
+
+    /// Writes the result set: scripts by file name, the front, the archive as a table and as LCOV has it (not where no lines
+    /// were counted), the summary (last: where it is, all is).
+    ///
+    /// # Errors
+    /// [`RecordError::Write`].
+    pub fn result(
+        &self,
+        population: &BTreeMap<String, String>,
+        front: &[FrontRow],
+        coverage: &[CoverageRow],
+        tracefile: &str,
+        summary: &Summary,
+    ) -> Result<(), RecordError> {
+        result::write(&self.directory, population, front, coverage, tracefile, summary)
+    }
+}

@@ -1,0 +1,147 @@
+//! `observations/scripts`: every script that a run bred, one frame for each generation. With them a replay and a resumed run
+//! do not depend on the generators and mutations of the program that reads them.
+
+use std::collections::BTreeMap;
+use std::io::Read;
+use std::path::Path;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use super::frame::{self, Place};
+use super::log::scan;
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::parser::{ParseOptions, parse};
+use crate::smt::smtlib::printer::{PrintOptions, print};
+use crate::solvers::evaluate::individual::{Individual, IndividualId, Origin};
+use crate::support::storage::file::AppendFile;
+use crate::support::storage::{RecordError, names};
+
+/// The file within `observations/`.
+const FILE: &str = "scripts";
+/// The dialect that spells every operator.
+const DIALECT: Dialect = Dialect::SmtLib26;
+/// zstd's default.
+const COMPRESSION_LEVEL: i32 = 3;
+/// Most bytes that a generation may be unpacked.
+const LARGEST_GENERATION: u64 = 1 << 30;
+
+/// The head of a frame. Its body is the compressed JSON of the generation's individuals.
+#[derive(Serialize, Deserialize)]
+struct Head {
+    generation: u32,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Record {
+    id: IndividualId,
+    slot: u32,
+    origin: Origin,
+    operator: String,
+    parents: Vec<IndividualId>,
+    /// Hexadecimal.
+    fingerprint: String,
+    script: String,
+}
+
+/// The recorded generations of a run.
+#[derive(Debug)]
+pub(crate) struct ScriptLog {
+    file: AppendFile,
+    places: BTreeMap<u32, Place>,
+}
+
+impl ScriptLog {
+    /// Opens the file of the run in `root` to go on with it, or makes it.
+    pub(super) fn open(root: &Path) -> Result<Self, RecordError> {
+        Self::index(AppendFile::open(&root.join(names::OBSERVATIONS).join(FILE))?)
+    }
+
+    /// Opens it for reading; none if the run has none, as in formats 1 and 2.
+    pub(crate) fn read(root: &Path) -> Result<Option<Self>, RecordError> {
+        let path = root.join(names::OBSERVATIONS).join(FILE);
+        path.is_file().then(|| Self::index(AppendFile::read_only(&path)?)).transpose()
+    }
+
+    /// Damage, and what a killed process left of a frame, are passed over: that generation is bred again.
+    fn index(file: AppendFile) -> Result<Self, RecordError> {
+        let mut log = ScriptLog { file, places: BTreeMap::new() };
+        let mut next = Some(0);
+        while let Some(offset) = next {
+            let Some(bytes) = scan::frame_at(&log.file, offset)? else {
+                next = scan::next_frame(&log.file, offset + 1)?;
+                continue;
+            };
+            if let Some(Head { generation }) =
+                frame::decode(&bytes).and_then(|(head, ..)| serde_json::from_slice(head).ok())
+            {
+                log.note(generation, Place { offset, length: bytes.len() });
+            }
+            next = Some(offset + bytes.len() as u64);
+        }
+        Ok(log)
+    }
+
+    /// A generation that is bred again makes those behind it void.
+    fn note(&mut self, generation: u32, place: Place) {
+        self.places.split_off(&generation);
+        self.places.insert(generation, place);
+    }
+
+    /// Whether a generation is recorded.
+    pub(crate) fn has(&self, generation: u32) -> bool {
+        self.places.contains_key(&generation)
+    }
+
+    /// The individuals of a generation; none if it is not recorded, or a script of it cannot be read.
+    pub(crate) fn generation(&self, generation: u32) -> Result<Option<Vec<Arc<Individual>>>, RecordError> {
+        let Some(place) = self.places.get(&generation) else { return Ok(None) };
+        let bytes = self.file.read_at(place.offset, place.length)?;
+        let records = frame::decode(&bytes).and_then(|(_, body, _)| {
+            let mut json = Vec::new();
+            zstd::Decoder::new(body).ok()?.take(LARGEST_GENERATION).read_to_end(&mut json).ok()?;
+            serde_json::from_slice::<Vec<Record>>(&json).ok()
+        });
+        Ok(records.and_then(|records| records.into_iter().map(|record| record.individual(generation)).collect()))
+    }
+
+    /// Records a generation, before any of it is evaluated.
+    pub(super) fn append(&mut self, generation: u32, individuals: &[Arc<Individual>]) -> Result<(), RecordError> {
+        let records: Vec<Record> = individuals.iter().map(|individual| Record::of(individual)).collect();
+        let damaged = |error| RecordError::damaged(self.file.path(), error);
+        let head = serde_json::to_vec(&Head { generation }).map_err(damaged)?;
+        let json = serde_json::to_vec(&records).map_err(damaged)?;
+        let body = zstd::bulk::compress(&json, COMPRESSION_LEVEL).map_err(RecordError::write(self.file.path()))?;
+        let (offset, bytes) = (self.file.length(), frame::encode(&head, &body));
+        self.file.append(&bytes)?;
+        self.note(generation, Place { offset, length: bytes.len() });
+        Ok(())
+    }
+
+    /// Makes sure that what was appended survives a power cut.
+    pub(super) fn sync(&self) -> Result<(), RecordError> {
+        self.file.sync()
+    }
+}
+
+impl Record {
+    fn of(individual: &Individual) -> Self {
+        Record {
+            id: individual.id,
+            slot: individual.slot,
+            origin: individual.origin.clone(),
+            operator: individual.operator.clone(),
+            parents: individual.parents.clone(),
+            fingerprint: format!("{:032x}", individual.fingerprint),
+            // One that cannot be printed leaves a text that cannot be read.
+            script: print(&individual.script, DIALECT, &PrintOptions::default()).unwrap_or_else(|_| "(".to_owned()),
+        }
+    }
+
+    fn individual(self, generation: u32) -> Option<Arc<Individual>> {
+        let Record { id, slot, origin, operator, parents, fingerprint, script } = self;
+        let script = parse(&script, FILE, &ParseOptions { dialect: Some(DIALECT) }).ok()?.compacted();
+        let fingerprint = u128::from_str_radix(&fingerprint, 16).ok()?;
+        Some(Arc::new(Individual { id, generation, slot, script, origin, operator, parents, fingerprint }))
+    }
+}

@@ -1,0 +1,175 @@
+//! The ladder of limits: a script gets more solver time only while it may still be a candidate.
+//!
+//! 1. The target runs briefly. Most scripts end here, and our evaluator checks the model of a `sat`.
+//! 2. If the target is not quick, it is paused and the references are asked. They also check a share of its `unsat` answers.
+//! 3. If one of them answers, the target goes on to the last limit.
+
+mod rungs;
+mod target;
+
+use std::cell::OnceCell;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+
+pub(crate) use rungs::Rungs;
+use target::TargetRun;
+
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::prover::Question;
+use crate::defects::oracle::references::References;
+use crate::solvers::evaluate::behaviour::{Behaviour, is_trivial, work_of};
+use crate::solvers::evaluate::individual::{Individual, Observation, Screened, Timed};
+use crate::solvers::evaluate::runtime::is_valid;
+use crate::solvers::evaluate::{EvaluateError, Observe, Observed};
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::process::{Interrupt, Pause};
+
+/// The references are asked about one of so many quick `unsat` answers.
+const UNSAT_ONE_IN: u128 = 16;
+/// The references have their long limit while runs without an answer took at most one part in so many of all solver time.
+const WASTE_ONE_IN: u64 = 8;
+/// A script of at most so many tokens is nearly reduced, so its references have twice the short limit.
+const SMALL_TOKENS: u64 = 16;
+
+/// Evaluates scripts by the ladder.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Ladder<'a> {
+    /// The form of the target that screens.
+    pub(crate) target: &'a Solver,
+    /// The form of the references that screens.
+    pub(crate) references: &'a References,
+    pub(crate) rungs: Rungs,
+    /// Whether the reference is another version of the target. It is then asked where the target gives up, and their counts
+    /// of work are in the same units, so smaller ones can be compared.
+    pub(crate) has_versions: bool,
+    /// Whether the search needs the counters of both solvers, also of a script that the target answers quickly.
+    pub(crate) compares_work: bool,
+    pub(crate) account: &'a Account,
+    /// What else is observed of the target.
+    pub(crate) observe: &'a Observe,
+}
+
+/// Where the solver time of a run's ladder went, in microseconds.
+#[derive(Debug, Default)]
+pub(crate) struct Account {
+    all: AtomicU64,
+    /// Of references that gave no answer.
+    wasted: AtomicU64,
+}
+
+/// The references' first answer, whose it is, and the CPU seconds of all that were asked.
+type Referred = (usize, Timed, f64);
+
+impl Ladder<'_> {
+    /// Takes a script as far up as it stays interesting. One in which a known defect occurs does not go past the first step.
+    pub(crate) fn climb(
+        &self,
+        individual: &Individual,
+        is_known: bool,
+        interrupt: &Interrupt,
+    ) -> Result<Screened, EvaluateError> {
+        let Rungs { first, last, last_work, .. } = self.rungs;
+        let referred = OnceCell::new();
+        let goes_on = || {
+            let refer = || self.refer(individual, interrupt);
+            !is_known && referred.get_or_init(refer).as_ref().is_ok_and(|(_, timed, _)| timed.answer.is_solved())
+        };
+        let pause = Pause { after_seconds: first.as_secs_f64(), goes_on: &goes_on };
+        let within = |work| {
+            target::run((self.target, &individual.script), (last, work), (Some(pause), self.compares_work), interrupt)
+        };
+        let (mut run, mut of_earlier_run) = (within(last_work)?, 0.0);
+        // Some loops count work so fast that its limit says nothing about time: the target may even be the quicker one.
+        let of_reference = referred.get().into_iter().flatten().map(|(_, timed, _)| timed.cpu_seconds);
+        let too_short = of_reference.fold(pause.after_seconds, f64::max);
+        if run.timed.answer == Answer::Timeout && run.work.is_some() && run.timed.cpu_seconds < too_short {
+            (of_earlier_run, run) = (run.timed.cpu_seconds, within(None)?);
+        }
+        // All of generation 0, so that a reference which refuses everything is noticed.
+        let wants_reference = match run.timed.answer {
+            Answer::Timeout | Answer::MemoryOut => !is_known,
+            _ if individual.generation == 0 => true,
+            Answer::Unknown(_) => self.has_versions && !is_known,
+            Answer::Sat => !run.model_holds,
+            Answer::Unsat => individual.fingerprint.is_multiple_of(UNSAT_ONE_IN),
+            _ => false,
+        };
+        let mut referred = referred.into_inner();
+        let (behaviour, of_comparison) = if self.compares_work && !is_known {
+            self.compare(individual, &run, &mut referred, interrupt)?
+        } else {
+            Default::default()
+        };
+        let referred = referred.or_else(|| wants_reference.then(|| self.refer(individual, interrupt)));
+        let (answered_by, reference, of_references) = referred.transpose()?.unwrap_or((0, Timed::skipped(), 0.0));
+        let is_given_up = run.timed.answer == Answer::Timeout && !reference.answer.is_solved();
+        let Observed { coverage, trace, cpu_seconds: observed } = if is_valid(&run.timed) && !is_given_up {
+            self.observe.run(&individual.script, self.target, interrupt)?
+        } else {
+            Observed::default()
+        };
+        let solver_seconds = of_earlier_run + run.timed.cpu_seconds + of_references + of_comparison + observed;
+        let wasted = if reference.answer.is_solved() { 0.0 } else { of_references };
+        self.account.all.fetch_add((solver_seconds * 1e6) as u64, Ordering::Relaxed);
+        self.account.wasted.fetch_add((wasted * 1e6) as u64, Ordering::Relaxed);
+        let observation = Observation { target: run.timed, reference, coverage, trace, solver_seconds };
+        Ok(Screened { behaviour, ..Screened::new(observation, run.work, answered_by) })
+    }
+
+    /// Counts the first reference's work beside the target's, and says how many CPU seconds that took. An answer stands in
+    /// for the references' if they were not asked yet.
+    fn compare(
+        &self,
+        individual: &Individual,
+        run: &TargetRun,
+        referred: &mut Option<Result<Referred, EvaluateError>>,
+        interrupt: &Interrupt,
+    ) -> Result<(Behaviour, f64), EvaluateError> {
+        let work = work_of(&run.counters, run.timed.cpu_seconds);
+        let is_worth = match referred {
+            Some(referred) => {
+                matches!(referred, Ok((0, timed, _)) if timed.answer.is_solved() && timed.cpu_seconds < run.timed.cpu_seconds * 0.7)
+            }
+            None => run.timed.answer.is_solved() && !is_trivial(work, self.has_versions),
+        };
+        let Some(reference) = self.references.first().filter(|_| is_worth) else {
+            return Ok((Behaviour::new(None, &run.counters), 0.0));
+        };
+        // A reference that needs much longer than the target shows no difference worth following.
+        let limit = Duration::from_secs_f64(1.5 * run.timed.cpu_seconds).max(self.rungs.first / 2);
+        let TargetRun { timed, counters, .. } =
+            target::run((reference, &individual.script), (limit, None), (None, true), interrupt)?;
+        let (both, seconds) =
+            (timed.answer.is_solved().then(|| [work, work_of(&counters, timed.cpu_seconds)]), timed.cpu_seconds);
+        if timed.answer.is_solved() || matches!(timed.answer, Answer::Crash(_) | Answer::InvalidModel(_)) {
+            referred.get_or_insert(Ok((0, timed, 0.0)));
+        }
+        Ok((Behaviour::new(both, &run.counters), seconds))
+    }
+
+    fn refer(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Referred, EvaluateError> {
+        let limit = self.reference_limit(individual);
+        let question = Question { script: &individual.script, seed: None, limit, check_model: false };
+        let (index, reply, seconds) = self.references.first_answer(&question, interrupt).map_err(failure)?;
+        Ok((index, reply.timed, seconds))
+    }
+
+    /// A reference that answers most scripts gets all that a candidate allows. One that does not would take most of the time.
+    fn reference_limit(&self, individual: &Individual) -> Duration {
+        let Rungs { reference_short: short, reference_long: long, .. } = self.rungs;
+        let [all, wasted] = [&self.account.all, &self.account.wasted].map(|time| time.load(Ordering::Relaxed));
+        match () {
+            () if individual.generation == 0 || wasted <= all / WASTE_ONE_IN => long,
+            () if individual.script.tokens() <= SMALL_TOKENS => long.min(2 * short),
+            () => short,
+        }
+    }
+}
+
+fn failure(error: OracleError) -> EvaluateError {
+    match error {
+        OracleError::Interrupted => EvaluateError::Interrupted,
+        OracleError::Run(error) => error.into(),
+    }
+}

@@ -1,0 +1,79 @@
+//! The target's run on the ladder: its answer, what its model is worth, and its count of work.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use crate::defects::oracle::model::asking_as;
+use crate::defects::oracle::worth::{ModelVerdict, model_in, verdict};
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::EvaluateError;
+use crate::solvers::evaluate::individual::Timed;
+use crate::solvers::evaluate::written::{text_for, undecided_operator};
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::{RunOptions, Solver};
+use crate::solvers::solver::process::{Interrupt, Limits, Pause, Run};
+use crate::solvers::solver::statistics::statistics;
+
+/// What the run showed.
+pub(super) struct TargetRun {
+    /// Reaching the limit of work is a timeout, and a `sat` whose model our evaluator refutes is an invalid model.
+    pub(super) timed: Timed,
+    /// Its count of work, if the solver has one and came to print it.
+    pub(super) work: Option<u64>,
+    /// Whether it printed a model that satisfies the script.
+    pub(super) model_holds: bool,
+    pub(super) counters: BTreeMap<String, u64>,
+}
+
+/// Runs the target with the question for a model, within this CPU time and this much work. If it `counts`, it is
+/// also asked for its counters.
+pub(super) fn run(
+    (target, script): (&Solver, &Script),
+    (limit, most_work): (Duration, Option<u64>),
+    (pause, counts): (Option<Pause<'_>>, bool),
+    interrupt: &Interrupt,
+) -> Result<TargetRun, EvaluateError> {
+    let asking = asking_as(script, &target.profile.model);
+    let unsupported = undecided_operator(script, target).map(|operator| Answer::Unsupported(operator.to_owned()));
+    let text = match unsupported.map_or_else(|| text_for(asking.as_ref().unwrap_or(script), target), Err) {
+        Ok(text) => {
+            text + target.work_question().unwrap_or_default()
+                + target.statistics_question().filter(|_| counts).unwrap_or_default()
+        }
+        Err(answer) => {
+            return Ok(TargetRun {
+                timed: Timed { answer, ..Timed::skipped() },
+                work: None,
+                model_holds: false,
+                counters: BTreeMap::new(),
+            });
+        }
+    };
+    let options = RunOptions { model: asking.is_some(), soft_limit: most_work, ..RunOptions::default() };
+    let (answer, run) = target.solve_pausing(&text, (&Limits::cpu(limit.as_secs_f64()), pause), interrupt, options)?;
+    let output = run.stdout_text();
+    let work = output.lines().rev().find_map(|line| line.strip_prefix("(:rlimit ")?.strip_suffix(')')?.parse().ok());
+    let counters = output.find("\n(:").filter(|_| counts).map(|at| statistics(&output[at..])).unwrap_or_default();
+    let has_used_up = work.zip(most_work).is_some_and(|(work, most)| work >= most);
+    let answer = if asking.is_some() && answer.is_refusal() { without_model(target, &run, &output) } else { answer };
+    let (answer, model_holds) = match answer {
+        Answer::Interrupted => return Err(EvaluateError::Interrupted),
+        Answer::Unknown(_) | Answer::Rejected(_) if has_used_up => (Answer::Timeout, false),
+        Answer::Sat if asking.is_some() => match verdict(model_in(&output), script, target.profile.dialect) {
+            ModelVerdict::Refuted(why) => (Answer::InvalidModel(why.into_iter().next().unwrap_or_default()), false),
+            verdict => (Answer::Sat, verdict == ModelVerdict::Satisfies),
+        },
+        answer => (answer, false),
+    };
+    Ok(TargetRun { timed: Timed::of(answer, &run), work, model_holds, counters })
+}
+
+/// The answer without the errors behind it: a solver has no model to print after `unsat`.
+fn without_model(target: &Solver, run: &Run, output: &str) -> Answer {
+    let mut has_answered = false;
+    let kept = output.split_inclusive('\n').filter(|line| {
+        has_answered |= Answer::said(line).is_some();
+        !(has_answered && line.starts_with("(error"))
+    });
+    Answer::with_crashes(&Run { stdout: kept.collect::<String>().into_bytes(), ..run.clone() }, &target.profile.crashes)
+}

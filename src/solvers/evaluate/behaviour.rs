@@ -1,0 +1,97 @@
+//! What two solvers did on a script by their own counters. These are the same in every run, and need no instrumented build.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::solvers::coverage::Rarity;
+
+/// About what reading a script costs. It is added to both sides, so that the ratio of two trivial runs says nothing.
+const BASE_WORK: f64 = 200.0;
+/// Two solvers count in different units, so below this their ratio says nothing either.
+const TRIVIAL_WORK: u64 = 1500;
+/// Below this a script was decided without a search, so even another version is not worth asking.
+const REWRITING_WORK: u64 = 300;
+/// The ends of the names of Z3's and cvc5's counters of all work.
+const WORK: [&str; 2] = ["rlimit-count", "resourceUnitsUsed"];
+
+/// The order of the fields is a stored format.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Behaviour {
+    /// The work of target and reference, if the reference was asked and answered.
+    pub(crate) work: Option<[u64; 2]>,
+    /// For each counter of the target, a hash of its name and its power of four; sorted.
+    pub(crate) features: Vec<u16>,
+}
+
+/// A run's count of work; its CPU microseconds if it has printed none.
+pub(crate) fn work_of(counters: &BTreeMap<String, u64>, cpu_seconds: f64) -> u64 {
+    let counted = counters.iter().find(|(name, _)| WORK.iter().any(|it| name.ends_with(it)));
+    counted.map_or((1e6 * cpu_seconds) as u64, |(_, work)| *work)
+}
+
+/// Whether the target did so little that no other solver can be much quicker.
+pub(crate) fn is_trivial(work: u64, has_versions: bool) -> bool {
+    work < if has_versions { REWRITING_WORK } else { TRIVIAL_WORK }
+}
+
+impl Behaviour {
+    pub(crate) fn new(work: Option<[u64; 2]>, counters: &BTreeMap<String, u64>) -> Self {
+        // cvc5 has hundreds of counters that only grow with the script.
+        let tells =
+            |name: &str| if name.contains("::") { name.contains("inferences") } else { !name.contains("alloc") };
+        let feature = |(name, value): (&String, &u64)| {
+            let power = value.checked_ilog(4).filter(|_| tells(name))?;
+            Some(name.bytes().fold(power as u16, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into())))
+        };
+        let mut features: Vec<u16> = counters.iter().filter_map(feature).collect();
+        features.sort_unstable();
+        features.dedup();
+        Behaviour { work, features }
+    }
+
+    /// The target's work divided by the reference's; 0 if that is not known.
+    pub(crate) fn work_ratio(&self) -> f64 {
+        self.work.map_or(0.0, |[target, reference]| (target as f64 + BASE_WORK) / (reference as f64 + BASE_WORK))
+    }
+
+    fn indices(&self) -> impl Iterator<Item = usize> {
+        self.features.iter().map(|&feature| feature.into())
+    }
+
+    /// Eq. 3 on features in place of the lines of traces.
+    pub(crate) fn similarity(&self, other: &Behaviour) -> f64 {
+        let shared = self.features.iter().filter(|it| other.features.binary_search(it).is_ok()).count();
+        match self.features.len() + other.features.len() {
+            0 => 1.0,
+            all => 2.0 * shared as f64 / all as f64,
+        }
+    }
+}
+
+/// The coverage score of each: a feature is worth 1, which all who have it share.
+pub(crate) fn rarities(all: &[&Behaviour]) -> Vec<f64> {
+    let rarity = Rarity::of_indices(all.iter().flat_map(|it| it.indices()));
+    all.iter().map(|it| rarity.score_indices(it.indices())).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::solvers::solver::statistics::statistics;
+
+    #[test]
+    fn counters_of_the_same_magnitude_are_one_feature() {
+        let [one, other] = ["(:conflicts 5 :seq-branch 1 :num-allocs 9 :restarts 0)", "(:conflicts 15 :seq-branch 4)"]
+            .map(|it| Behaviour::new(None, &statistics(it)));
+        assert_eq!((one.similarity(&other), one.similarity(&one)), (0.5, 1.0));
+        assert_eq!(rarities(&[&one, &other, &Behaviour::default()]), [1.5, 1.5, 0.0]);
+    }
+
+    #[test]
+    fn work_is_the_solvers_own_count_or_else_its_time() {
+        let works =
+            ["(:rlimit-count 7)", r#"(("resource::resourceUnitsUsed" 9))"#, ""].map(|it| work_of(&statistics(it), 0.5));
+        assert_eq!(works, [7, 9, 500_000]);
+    }
+}

@@ -1,0 +1,128 @@
+//! A script as one solver reads it: in its dialect, with its names of logics, and with nothing that it cannot decide.
+
+use crate::smt::operator::seed::{change_terms, rewrite};
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::printer::{self, PrintOptions};
+use crate::smt::smtlib::script::{Command, Script};
+use crate::smt::smtlib::signature::table;
+use crate::smt::smtlib::symbol::Symbol;
+use crate::smt::smtlib::term::{Head, Parts, TermId};
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::profile::Version;
+use crate::support::note;
+
+/// The families of a profile's rejected operators whose names are operators, whatever their arguments are.
+const FAMILIES: [&str; 2] = ["strings", "regexes"];
+
+/// The script's text for `solver`.
+///
+/// # Errors
+/// [`Answer::Unsupported`] if the solver's dialect cannot spell an operator or a character of the script, so that the
+/// solver would read something else than what the script says.
+pub fn text_for(script: &Script, solver: &Solver) -> Result<String, Answer> {
+    let logics = solver.profile.logics.iter();
+    let logic_names = logics.map(|(from, to)| (Symbol::new(from), Symbol::new(to))).collect();
+    printer::print(
+        adapted(script, solver).as_ref().unwrap_or(script),
+        solver.profile.dialect,
+        &PrintOptions { logic_names },
+    )
+    .map_err(|error| Answer::Unsupported(error.to_string()))
+}
+
+/// The first operator of the script that the solver's profile says it cannot decide. Such a solver may run for long
+/// before it notices, and would pass for a slow one.
+pub fn undecided_operator(script: &Script, solver: &Solver) -> Option<&'static str> {
+    let rejected: Vec<&str> = FAMILIES
+        .iter()
+        .filter_map(|family| solver.profile.rejects.get(*family))
+        .flatten()
+        .map(String::as_str)
+        .collect();
+    let mut used = vec![false; script.terms.len()];
+    script.terms.mark_used(script.commands.iter().flat_map(roots), &mut used);
+    let operators =
+        (0..).zip(used).filter(|(_, used)| *used).filter_map(|(index, _)| match script.terms.head(TermId(index)) {
+            Head::Operator(op) => Some(op.name()),
+            _ => None,
+        });
+    operators.into_iter().find(|name| rejected.contains(name))
+}
+
+/// The terms of a command.
+fn roots(command: &Command) -> Vec<TermId> {
+    match command {
+        Command::Assert(term) => vec![*term],
+        Command::CheckSatAssuming(terms) => terms.clone(),
+        Command::Define(definition) => vec![definition.body],
+        Command::DefineRecursive(definitions) => definitions.iter().map(|each| each.body).collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// The script as `solver` is given it; `None` if that is the script itself.
+pub(crate) fn adapted(script: &Script, solver: &Solver) -> Option<Script> {
+    let known = with_known_commands(script, solver);
+    if solver.profile.dialect == Dialect::SmtLib26 {
+        return known;
+    }
+    let is_early_z3 =
+        solver.profile.family().starts_with("z3") && "4.8.8".parse().is_ok_and(|first: Version| solver.version < first);
+    with_old_regexes(known.as_ref().unwrap_or(script), is_early_z3).or(known)
+}
+
+/// The script for solvers before SMT-LIB 2.6; `None` if it needs no change. A `re.loop` with reversed bounds is the empty
+/// language, but CVC4 1.6 reads it as its lower bound. Z3 before 4.8.8 has another name for the complement.
+pub(crate) fn with_old_regexes(script: &Script, is_early_z3: bool) -> Option<Script> {
+    let is = |parts: Parts<'_>, name| matches!(parts.head, Head::Operator(op) if op.name() == name);
+    let is_reversed = |parts: Parts<'_>| is(parts, "re.loop") && matches!(parts.words, [low, high] if low > high);
+    let is_renamed = |parts: Parts<'_>| is_early_z3 && is(parts, "re.comp");
+    (0..script.terms.len() as u32)
+        .map(|id| script.terms.parts(TermId(id)))
+        .find(|&it| is_reversed(it) || is_renamed(it))?;
+    let (mut old, none) = (script.clone(), table().canonical("re.none")?);
+    change_terms(&mut old, |terms, root| {
+        rewrite(terms, root, |terms, parts| match parts {
+            _ if is_reversed(parts) => terms.apply(none, &[], parts.sort),
+            _ if is_renamed(parts) => {
+                terms.intern(Parts { head: Head::Verbatim(Symbol::new("re.complement")), ..parts })
+            }
+            _ => terms.intern(parts),
+        })
+    });
+    Some(old)
+}
+
+/// The script without the options and tactics that `solver` does not know; `None` if it knows all.
+fn with_known_commands(script: &Script, solver: &Solver) -> Option<Script> {
+    // Some options are only refused once the solver has begun.
+    let late =
+        script.commands.iter().skip_while(|it| !matches!(it, Command::Assert(_) | Command::Push(_)) && !it.is_query());
+    let late: Vec<&Command> =
+        late.take_while(|it| !it.is_other("reset")).filter(|it| it.is_other("set-option")).collect();
+    let is_unknown = |command: &Command| {
+        let Command::Other(text) = command else { return false };
+        // We set this option ourselves, and ask again if it is refused.
+        let is_option = command.is_other("set-option") && !text.as_str().contains(":produce-models");
+        let begun =
+            if late.iter().any(|it| std::ptr::eq(*it, command)) { solver.profile.self_test.script() } else { "" };
+        if is_option && !solver.knows(&format!("{begun}{}", text.as_str())) {
+            note::once(&format!("{} does not accept {}, so it runs without it", solver.label(), text.as_str()));
+            return true;
+        }
+        let lacks_tactics = command.has_tactic() && !solver.knows("(check-sat-using smt)");
+        if lacks_tactics {
+            note::once(&format!("{} does not support check-sat-using, so it gets check-sat", solver.label()));
+        }
+        lacks_tactics
+    };
+    let known = |command: &Command| {
+        if is_unknown(command) { command.has_tactic().then_some(Command::CheckSat) } else { Some(command.clone()) }
+    };
+    script
+        .commands
+        .iter()
+        .any(is_unknown)
+        .then(|| Script { commands: script.commands.iter().filter_map(known).collect(), terms: script.terms.clone() })
+}

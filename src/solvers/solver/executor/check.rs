@@ -1,0 +1,121 @@
+//! Whether a solver may be served: what kind of program it is, and whether a child prints what a new process prints.
+
+use std::collections::BTreeSet;
+use std::fs::File;
+use std::io::Read;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use super::forking::Forking;
+use super::preamble::WarmUp;
+use super::{Choice, Executor, NewProcess};
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::{RunOptions, Solver};
+use crate::solvers::solver::process::{Interrupt, Limits, Run};
+use crate::solvers::solver::profile::Source;
+use crate::support::note::NOTE;
+
+/// CPU seconds for each question: much more than any solver needs.
+const LIMIT: f64 = 20.0;
+/// Bytes at the beginning of a program within which a dynamically linked one names its loader.
+const HEAD_BYTES: u64 = 1 << 14;
+
+/// The fastest executor under which `solver` behaves as it does in a new process. Where that is a new process, the user is told
+/// why, once for each solver.
+pub(in crate::solvers::solver) fn fastest(solver: &Solver, interrupt: &Interrupt) -> Arc<dyn Executor> {
+    static TOLD: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
+    if Choice::current() == Choice::Process {
+        return Arc::new(NewProcess);
+    }
+    match can_be_preloaded(solver).and_then(|()| checked(solver, interrupt)) {
+        Ok(forking) => Arc::new(forking),
+        Err(why) => {
+            let name = &solver.spec.name;
+            if !interrupt.is_set() && TOLD.lock().unwrap_or_else(PoisonError::into_inner).insert(name.clone()) {
+                tracing::info!(target: NOTE, "{name} gets no fork server, so each run is a new process: {why}");
+            }
+            Arc::new(NewProcess)
+        }
+    }
+}
+
+fn can_be_preloaded(solver: &Solver) -> Result<(), String> {
+    if solver.profile.instrumented.is_some() {
+        return Err("it is instrumented for coverage".to_owned());
+    }
+    let mut head = Vec::new();
+    let read = File::open(&solver.executable).and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head));
+    read.map_err(|error| format!("it cannot be read: {error}"))?;
+    let is_our_launcher = matches!(solver.profile.source, Source::Pypi { launcher: Some(_), .. });
+    if is_our_launcher {
+        Ok(())
+    } else if !head.starts_with(b"\x7fELF") {
+        Err("it is a wrapper script".to_owned())
+    } else if !names_a_loader(&head) {
+        Err("it is linked statically".to_owned())
+    } else {
+        Ok(())
+    }
+}
+
+/// Whether the program headers of a 64-bit, little-endian ELF file hold `PT_INTERP`.
+fn names_a_loader(head: &[u8]) -> bool {
+    let number = |at: usize, bytes: usize| {
+        Some(head.get(at..at.checked_add(bytes)?)?.iter().rev().fold(0, |sum, &byte| sum << 8 | usize::from(byte)))
+    };
+    let (Some(first), Some(size), Some(count)) = (number(32, 8), number(54, 2), number(56, 2)) else { return false };
+    (0..count).any(|index| number(first.saturating_add(index * size), 4) == Some(libc::PT_INTERP as usize))
+}
+
+/// Servers with the family's warm-up if that changes nothing, else servers that fork before they read anything.
+fn checked(solver: &Solver, interrupt: &Interrupt) -> Result<Forking, String> {
+    let limits = Limits::cpu(LIMIT);
+    let shown = |run: Run| (Answer::with_crashes(&run, &solver.profile.crashes), run.stdout, run.stderr);
+    let mut expected = Vec::new();
+    for (text, model) in questions(solver) {
+        let text = solver.as_asked(&text);
+        let run =
+            NewProcess.execute(solver.task(&text, RunOptions { model, ..RunOptions::default() }), &limits, interrupt);
+        expected.push((text, model, shown(run.map_err(|error| error.to_string())?)));
+    }
+    let check = |warm_up| {
+        let forking = Forking::new(warm_up);
+        for (text, model, expected) in &expected {
+            let task = solver.task(text, RunOptions { model: *model, ..RunOptions::default() });
+            let run = forking.fork_now(&task, &limits, interrupt).map_err(|why| why.to_string())?;
+            if shown(run) != *expected {
+                return Err("a forked run prints different output from a new process".to_owned());
+            }
+        }
+        // The servers of the check end here: later scripts have other headers.
+        Ok(Forking::new(warm_up))
+    };
+    let warmed = WarmUp::of(solver.profile.family()).and_then(|warm_up| check(Some(warm_up)).ok());
+    warmed.map_or_else(|| check(None), Ok)
+}
+
+/// Scripts for each kind of output, and whether each asks for a model.
+fn questions(solver: &Solver) -> Vec<(String, bool)> {
+    let (scripts, model) = (solver.profile.self_test, &solver.profile.model);
+    // A count of work shows any difference in the solver's steps.
+    let work = solver.work_question().unwrap_or_default();
+    let mut questions = vec![
+        (format!("{}{work}\n", scripts.satisfiable()), false),
+        (format!("{}(assert undeclared)\n", scripts.unsatisfiable()), false),
+    ];
+    if model.can_be_asked() {
+        questions.push((format!("{}\n{}{}\n", model.option, scripts.satisfiable(), model.command), true));
+    }
+    questions
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_dynamically_linked_program_names_a_loader() {
+        let shell = std::fs::read("/bin/sh").expect("a shell");
+        assert!(names_a_loader(&shell));
+        assert!(!names_a_loader(&shell[..60]) && !names_a_loader(&[0xff; 200]) && !names_a_loader(b"\x7fELF"));
+    }
+}

@@ -1,0 +1,169 @@
+//! The executor that forks: one server for each command line and header of scripts that is used often.
+
+use std::ffi::OsString;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, LazyLock, Mutex, PoisonError};
+
+use super::preamble::{WarmUp, header};
+use super::{Executor, NewProcess, Task};
+use crate::solvers::solver::process::{Command, Fork, Interrupt, Limits, NotServed, ProcessError, Run, Server};
+
+/// A server costs about two runs to start, so it is started for the third run of its kind.
+const RUNS_BEFORE_SERVER: u32 = 2;
+/// Kinds of run that are remembered, and so servers that live, for each lane. The least recently used one goes first.
+const MOST_KINDS: usize = 8;
+/// Servers of all solvers together, for each lane: each holds a copy of its solver's code, up to some 70 MB.
+const MOST_SERVERS: usize = 16;
+/// Threads that share a server. A fork takes it for about a tenth of a short run.
+const THREADS_PER_LANE: usize = 8;
+
+/// Runs scripts in children of servers. A run that no server can make is a new process, so nothing is lost.
+#[derive(Debug)]
+pub(super) struct Forking {
+    warm_up: Option<WarmUp>,
+    /// The most recently used last.
+    kinds: Mutex<Vec<(Kind, Arc<Mutex<State>>)>>,
+}
+
+/// What the runs of one server have in common.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Kind {
+    arguments: Vec<OsString>,
+    environment: Vec<(OsString, OsString)>,
+    /// The beginning of the scripts, which the server has read; `None` if it forks before it reads anything.
+    header: Option<String>,
+    lane: usize,
+}
+
+#[derive(Debug)]
+enum State {
+    /// So many runs were new processes.
+    Waiting(u32),
+    Serving(Arc<Server>),
+    /// No server can be had for it.
+    Refused,
+}
+
+impl Forking {
+    pub(super) fn new(warm_up: Option<WarmUp>) -> Self {
+        Forking { warm_up, kinds: Mutex::default() }
+    }
+
+    /// Runs a task in a child, and starts its server at once if there is none: for the check at the start.
+    pub(super) fn fork_now(&self, task: &Task<'_>, limits: &Limits, interrupt: &Interrupt) -> Result<Run, NotServed> {
+        self.fork(task, 0, limits, interrupt)?.ok_or(NotServed::Ended)
+    }
+
+    /// Runs a task in a child; `None` if its kind has had fewer than `patience` runs, or can have no server.
+    fn fork(
+        &self,
+        task: &Task<'_>,
+        patience: u32,
+        limits: &Limits,
+        interrupt: &Interrupt,
+    ) -> Result<Option<Run>, NotServed> {
+        let kind = Kind {
+            arguments: task.command.arguments.clone(),
+            environment: task.command.environment.clone(),
+            header: self.warm_up.and_then(|_| header(task.script)).map(str::to_owned),
+            lane: lane(),
+        };
+        let shared = self.state_of(&kind);
+        let state = || shared.lock().unwrap_or_else(PoisonError::into_inner);
+        let Some(server) = self.server(&mut state(), (&kind, &task.command), patience, interrupt)? else {
+            return Ok(None);
+        };
+        let scratch = task.scratch().map_err(std::io::Error::other)?;
+        let fork = Fork {
+            folder: scratch.path(),
+            skipped: kind.header.as_ref().map_or(0, String::len),
+            blanks: kind.header.as_ref().and(self.warm_up).map_or(0, |warm_up| warm_up.blanks),
+            pause: task.pause,
+        };
+        server.run(fork, limits, interrupt).map(Some).inspect_err(|_| {
+            let mut state = state();
+            // Another thread may have replaced it already.
+            if matches!(&*state, State::Serving(current) if Arc::ptr_eq(current, &server)) {
+                *state = State::Waiting(RUNS_BEFORE_SERVER);
+            }
+        })
+    }
+
+    fn state_of(&self, kind: &Kind) -> Arc<Mutex<State>> {
+        let mut kinds = self.kinds.lock().unwrap_or_else(PoisonError::into_inner);
+        let known = kinds.iter().rposition(|(other, _)| other == kind).map(|place| kinds.remove(place));
+        let entry = known.unwrap_or_else(|| (kind.clone(), Arc::new(Mutex::new(State::Waiting(0)))));
+        if kinds.len() >= MOST_KINDS * *LANES {
+            kinds.remove(0);
+        }
+        let state = Arc::clone(&entry.1);
+        kinds.push(entry);
+        state
+    }
+
+    fn server(
+        &self,
+        state: &mut State,
+        (kind, command): (&Kind, &Command),
+        patience: u32,
+        interrupt: &Interrupt,
+    ) -> Result<Option<Arc<Server>>, NotServed> {
+        match state {
+            State::Serving(server) => return Ok(Some(Arc::clone(server))),
+            State::Refused => return Ok(None),
+            State::Waiting(runs) if *runs < patience => {
+                *runs += 1;
+                return Ok(None);
+            }
+            State::Waiting(_) if patience > 0 && Server::living() >= MOST_SERVERS * *LANES => return Ok(None),
+            State::Waiting(_) => {}
+        }
+        let warm_up = kind.header.as_deref().zip(self.warm_up);
+        let preamble = warm_up.map(|(header, warm_up)| warm_up.preamble(header)).unwrap_or_default();
+        let command = Command {
+            arguments: kind.arguments.clone(),
+            environment: kind.environment.clone(),
+            clear_environment: command.clear_environment,
+            ..Command::new(&command.program)
+        };
+        let started = Server::start(command, &preamble, interrupt);
+        // What a header prints, such as an error, belongs to the output of each script.
+        let expected = warm_up.map_or("", |(_, warm_up)| warm_up.prints).as_bytes();
+        *state = match &started {
+            Err(NotServed::Interrupted | NotServed::System(_)) => State::Waiting(0),
+            _ => State::Refused,
+        };
+        let server = Some(started?).filter(|server| server.printed() == expected).map(Arc::new);
+        if let Some(server) = &server {
+            *state = State::Serving(Arc::clone(server));
+        }
+        Ok(server)
+    }
+}
+
+impl Executor for Forking {
+    fn execute(&self, task: Task<'_>, limits: &Limits, interrupt: &Interrupt) -> Result<Run, ProcessError> {
+        let Command { inherited, graceful, observer, .. } = &task.command;
+        if inherited.is_empty() && graceful.is_none() && observer.is_none() {
+            match self.fork(&task, RUNS_BEFORE_SERVER, limits, interrupt) {
+                Ok(Some(run)) => return Ok(run),
+                Ok(None) => {}
+                Err(why) => tracing::info!(%why, "a fork server failed: this run is a new process"),
+            }
+        }
+        NewProcess.execute(task, limits, interrupt)
+    }
+
+    fn forks(&self) -> bool {
+        true
+    }
+}
+
+static LANES: LazyLock<usize> = LazyLock::new(|| crate::support::threads::cores().get().div_ceil(THREADS_PER_LANE));
+
+/// Which of the servers of one kind this thread uses.
+fn lane() -> usize {
+    static THREADS: AtomicUsize = AtomicUsize::new(0);
+    thread_local!(static NUMBER: usize = THREADS.fetch_add(1, Ordering::Relaxed));
+    NUMBER.with(|number| number % *LANES)
+}

@@ -1,0 +1,18 @@
+//! Stored folders: their names, lock and format version, and files that neither a crash nor a full disk leaves half written.
+
+mod directory;
+mod error;
+pub(crate) mod file;
+pub mod internal_errors;
+pub(crate) mod json_lines;
+mod reader;
+pub(crate) mod rendered;
+pub(crate) mod table;
+pub(crate) mod version;
+
+pub use directory::{RunDirectory, names};
+pub use error::RecordError;
+pub use file::{can_write, write_atomically};
+pub(crate) use reader::{each_row, read_sound_rows};
+pub use reader::{read_json, read_last_row, read_rows};
+pub use table::{Row, Table};
