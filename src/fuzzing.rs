@@ -4,5 +4,5 @@ pub(crate) mod screen; // the ladder of limits: most scripts get one short run
 pub mod search; // NSGA-II and the single-objective baseline; pure
 pub(crate) mod config; // everything that decides a run
 pub(crate) mod record; // the run directory
-pub mod campaign; // the loop: ask → evaluate → tell → record
+pub(crate) mod campaign; // the loop: ask → evaluate → tell → record
 pub mod status; // where runs and hunts stand, also while they go on

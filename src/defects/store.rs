@@ -4,6 +4,8 @@
 //! [`advance`] does the most useful pending step, and [`views`] writes the folders and lists that users read.
 
 mod across;
+mod candidates;
+mod entry;
 mod event;
 mod examine;
 mod grouping;
@@ -15,19 +17,23 @@ mod probes;
 mod session;
 mod signature;
 mod steps;
-mod entries;
+mod state;
 mod theory;
 pub(crate) mod views;
 
 pub(crate) use across::{OfRun, across_runs};
-pub(crate) use entries::{Entry, Store};
-pub(crate) use event::{Dismissal, Fact, Form, Found, Reduced, Setting, Stored};
+pub(crate) use candidates::{Candidate, Folder, Imported, SearchResult, SearchRun};
+pub(crate) use entry::Entry;
+pub(crate) use event::{
+    Dismissal, Event, Explained, Fact, Form, Found, Judgement, LearnedPattern, Reduced, Setting, Stored,
+};
 pub(crate) use examine::{Error, Examine, Runs, Work};
 pub(crate) use masking::without_cause;
 pub(crate) use plan::{Plan, Searched};
-pub(crate) use probes::{MOST_PROBES, probes};
+pub(crate) use probes::{MOST_PROBES, Probing, probes};
 pub(crate) use session::{Session, Solvers};
 pub(crate) use signature::{Operators, Signature};
+pub(crate) use state::Store;
 pub(crate) use steps::{Stage, Step, Told, advance, is_pending};
 
 /// The list of the store in a folder, or why it cannot be read. For the fuzz target of stored files.

@@ -38,7 +38,6 @@ mod workers;
 
 use std::time::Duration;
 
-pub use candidates::Confirmable;
 pub use clock::own_cpu_seconds;
 pub use error::CampaignError;
 pub use examination::grace;
@@ -50,7 +49,8 @@ pub use released::{Confirm, Learn, Learned};
 pub use result::Report;
 pub use statistics::hypervolume_of;
 
-use crate::defects::store::{Examine, Store};
+use crate::defects::store::views::RunFolders;
+use crate::defects::store::{Examine, Setting, Store};
 use crate::fuzzing::config::Config;
 use crate::fuzzing::record::format::LineTable;
 use crate::fuzzing::record::{Checkpoint, ObservationLog, Recorder, ScriptLog, TOLD};
@@ -198,8 +198,11 @@ pub struct Campaign<'a> {
     /// The evaluations with a run of the reference since its answers were last checked.
     asked_of_reference: Vec<Observation>,
     examiner: Option<&'a dyn Examine>,
-    /// The defect store, once it was needed.
-    store: Option<Store>,
+    /// The defect store; empty until the run begins.
+    store: Store,
+    folders: RunFolders,
+    /// Whether this process has examined candidates.
+    has_examined: bool,
 }
 
 impl<'a> Campaign<'a> {
@@ -208,7 +211,9 @@ impl<'a> Campaign<'a> {
         let clock = Clock::after(recorder.spent());
         let afterwards = Duration::try_from_secs_f64(recorder.afterwards().1).unwrap_or_default();
         let state = State::knowing(&setup, recorder.screening());
-        let (ahead, shown, asked_of_reference, examiner, store) = Default::default();
+        let (ahead, shown, asked_of_reference, examiner) = Default::default();
+        let root = recorder.directory().root();
+        let (store, folders) = (Store::new(root, Setting::of_run(setup.config)), RunFolders::new(root));
         Campaign {
             setup,
             recorder,
@@ -221,6 +226,8 @@ impl<'a> Campaign<'a> {
             asked_of_reference,
             examiner,
             store,
+            folders,
+            has_examined: false,
         }
     }
 
@@ -262,6 +269,7 @@ impl<'a> Campaign<'a> {
     /// [`CampaignError`], which is never a solver's failure; what was recorded before stays.
     pub fn run(mut self) -> Result<Report, CampaignError> {
         let Setup { source, pool, monitor, interrupt, .. } = self.setup;
+        self.open_store()?;
         let searched = match source {
             Source::Replay(log) => {
                 self.replayed = ScriptLog::read(&log.root())?;
@@ -278,9 +286,7 @@ impl<'a> Campaign<'a> {
             searched => searched?,
         };
         self.examine(Some(reason))?;
-        if let Source::Replay(log) = self.setup.source {
-            self.recorder.adopt_confirmations(&log.root())?;
-        }
+
         self.finish(reason)
     }
 
@@ -346,7 +352,7 @@ impl<'a> Campaign<'a> {
     /// if there is something to do for it by now.
     fn search_budget(&self) -> Option<Duration> {
         let Reserve { triage, hunt } = self.setup.reserve;
-        let triage = if self.recorder.defects().all().next().is_some() { triage } else { 0.0 };
+        let triage = if self.store.has_candidates() { triage } else { 0.0 };
         let hunt = if self.recorder.has_suspects() { hunt } else { 0.0 };
         let share = 1.0 - triage - hunt;
         self.setup.config.stop.budget.map(|budget| budget.mul_f64(share).saturating_sub(self.afterwards))

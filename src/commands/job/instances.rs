@@ -8,8 +8,8 @@ use anyhow::Context;
 
 use super::folders::{Results, has_any};
 use super::input::is_standard_input;
+use crate::defects::store::views::INSTANCE;
 use crate::defects::store::views::WITNESSES;
-use crate::fuzzing::record::INSTANCE;
 use crate::smt::text::uncompressed_name;
 use crate::support::note;
 use crate::support::number::counted;

@@ -7,9 +7,9 @@ use super::input::parsed;
 use super::instances::sorted;
 use super::patterns::{lessons_in, script_in};
 use super::recorded::recorded;
+use crate::defects::store::views::INSTANCE;
 use crate::defects::store::views::{CLUSTERS, JSON};
 use crate::defects::store::{Fact, Found, Reduced, Setting, Store, Stored, import};
-use crate::fuzzing::record::INSTANCE;
 use crate::smt::smtlib::script::Script;
 use crate::support::storage::names;
 

@@ -12,12 +12,12 @@ use anyhow::Context;
 
 use crate::commands::job::fuzz::aftermath::recount;
 use crate::commands::job::recorded::recorded;
-use crate::defects::store::views::{self, CLUSTERS, LIST, List, REPORT};
+use crate::defects::store::views::{self, CLUSTERS, LIST, List, REPORT, RunFolders};
 use crate::defects::store::{Dismissal, Examine, Plan, Session, Stage, Step, Store, Told, advance, import, is_pending};
 use crate::defects::triage::known::Known;
 use crate::defects::triage::overview::{Stopped, Triage};
 use crate::fuzzing::config::{Config, Settings};
-use crate::fuzzing::record::{open_defects, read_summary};
+use crate::fuzzing::record::read_summary;
 use crate::report;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
@@ -122,11 +122,12 @@ pub(crate) fn listed(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::
     gather::check(request)?;
     let run = gather::own_run(request).filter(|root| !RunDirectory::is_in_use(root));
     let run = run.map(|root| RunDirectory::open(&root)).transpose()?;
-    let list = triaged(request, run.as_ref(), interrupt, None)?;
+    let mut folders = run.as_ref().map(|run| RunFolders::new(run.root()));
+    let list = triaged(request, folders.as_mut(), interrupt, None)?;
     if let Some(run) = run
         && let Some(mut summary) = read_summary(run.root())?
     {
-        recount(&run, &mut summary)?;
+        recount(&run, &mut summary, folders.and_then(|it| it.tally()))?;
     }
     Ok(list)
 }
@@ -137,7 +138,7 @@ pub(crate) fn listed(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::
 /// As [`run`].
 pub(super) fn triaged(
     args: &TriageRequest,
-    run: Option<&RunDirectory>,
+    run: Option<&mut RunFolders>,
     interrupt: &Interrupt,
     deadline: Option<Instant>,
 ) -> anyhow::Result<List> {
@@ -148,22 +149,24 @@ pub(super) fn triaged(
         let known = gather::known_patterns(args)?;
         let session = solvers::session(args, known.clone(), halt)?;
         let _alone = RunDirectory::claim(&args.out)?;
-        let (mut store, run) = match run.map(|run| store_of_run(run, &args.out, &session, halt)).transpose()?.flatten()
-        {
-            Some(store) => (store, run),
-            None => {
-                (gather::store(args, inputs.map_or_else(|| gather::inputs(args), Ok)?, (&session, &known), halt)?, None)
-            }
-        };
+        let (mut store, run) =
+            match run.as_ref().map(|run| store_of_run(run.root(), &args.out, &session, halt)).transpose()?.flatten() {
+                Some(store) => (store, run),
+                None => (
+                    gather::store(args, inputs.map_or_else(|| gather::inputs(args), Ok)?, (&session, &known), halt)?,
+                    None,
+                ),
+            };
         store.save()?;
         let further = match args.extent {
             Extent::Reports => &[Step::Locate, Step::Finish, Step::Generalise, Step::Explain][..],
             Extent::Counts => &[],
         };
-        let triaging = Triaging { args, run, session: &session };
+
         let taken_over = if run.is_some() { 0 } else { store.defects().count() };
         // A first triage answers quickly. A run, or a triage that goes on, has time for more evidence.
         let repeats = args.extent == Extent::Reports && (run.is_some() || taken_over > 0);
+        let mut triaging = Triaging { args, run, session: &session };
         let mut steps = further.to_vec();
         steps.extend((args.extent == Extent::Reports).then_some(Step::Retry));
         if repeats {
@@ -183,14 +186,13 @@ pub(super) fn triaged(
 }
 
 /// `None` if a solver has changed since the run.
-fn store_of_run(run: &RunDirectory, out: &Path, session: &Session, halt: &Interrupt) -> anyhow::Result<Option<Store>> {
-    open_defects(run.root())?;
-    let mut store = import::of_run(run.root(), &session.setting())?;
+fn store_of_run(root: &Path, out: &Path, session: &Session, halt: &Interrupt) -> anyhow::Result<Option<Store>> {
+    let mut store = import::of_run(root, &session.setting())?;
     if !session.has_made(&store, halt) {
         say!("warning: a solver has changed since the run, so the run's own defects stay as they are");
         return Ok(None);
     }
-    version::stamp(run.root())?;
+    version::stamp(root)?;
     store.set(session.setting());
     // A triage with other options may have used this folder. From now on it is a view of the run's store.
     if let Some(earlier) = Store::read(out)? {
@@ -203,12 +205,12 @@ fn store_of_run(run: &RunDirectory, out: &Path, session: &Session, halt: &Interr
 
 struct Triaging<'a> {
     args: &'a TriageRequest,
-    run: Option<&'a RunDirectory>,
+    run: Option<&'a mut RunFolders>,
     session: &'a Session,
 }
 
 impl Triaging<'_> {
-    fn advance_all(&self, store: &mut Store, further: &[Step], halt: &Interrupt) -> anyhow::Result<()> {
+    fn advance_all(&mut self, store: &mut Store, further: &[Step], halt: &Interrupt) -> anyhow::Result<()> {
         let free = if self.args.extent == Extent::Counts { 0.0 } else { store.seconds() };
         let tell = |Told { entry, stage, .. }: Told<'_>| {
             if let Stage::Ended(result) = stage
@@ -229,9 +231,9 @@ impl Triaging<'_> {
         }
     }
 
-    fn write(&self, store: &mut Store, stopped: Option<Stopped>, taken_over: usize) -> anyhow::Result<List> {
-        if let Some(run) = self.run {
-            views::write_run(store, &mut open_defects(run.root())?, true)?;
+    fn write(&mut self, store: &mut Store, stopped: Option<Stopped>, taken_over: usize) -> anyhow::Result<List> {
+        if let Some(run) = &mut self.run {
+            run.update(store)?;
         }
         let mut list = List::of(store, stopped);
         list.triage.taken_over = taken_over.min(list.triage.confirmed());

@@ -1,6 +1,12 @@
 //! The released paths of `fuzzing`.
 
-pub use crate::fuzzing::{campaign, search, status};
+pub use crate::fuzzing::{search, status};
+
+/// The search loop.
+pub mod campaign {
+    pub use crate::compat::defects::Confirmable;
+    pub use crate::fuzzing::campaign::*;
+}
 
 /// Everything that decides a run.
 pub mod config {
@@ -10,6 +16,9 @@ pub mod config {
 
 /// The run directory.
 pub mod record {
+    pub use crate::compat::defects::folders::{
+        BY_TRIAGE, DefectStore, Findings, RunList, SearchRuns, open_defects, read_confirmation, read_defect,
+    };
     pub use crate::fuzzing::record::*;
     pub use crate::support::storage::{
         RecordError, Row, RunDirectory, Table, can_write, internal_errors, names, read_json, read_last_row, read_rows,

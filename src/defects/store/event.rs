@@ -1,8 +1,9 @@
-//! The lines of `defects.jsonl`. A candidate's id is its position among the `found` lines.
+//! The lines of `defects.jsonl`. A candidate's id is its position in [`Store::entries`](super::Store::entries).
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use super::candidates::{Candidate, Folder, SearchResult};
 use super::signature::Signature;
 use crate::defects::explain::stacks::Shares;
 use crate::defects::explain::{Growth, Location, WhereTime};
@@ -26,6 +27,8 @@ use crate::solvers::solver::answer::Answer;
 pub(crate) enum Event {
     Setting(Box<Setting>),
     Found(Box<Found>),
+    /// Of a search, with the number of its first folder.
+    Candidate(u32, Box<Candidate>),
     /// About the candidate with this id. A later fact replaces an earlier one of its kind.
     Fact(usize, Fact),
     Spent(Expense),
@@ -106,7 +109,7 @@ pub(crate) struct Found {
     /// The text of its file.
     pub(crate) text: String,
     pub(crate) script: Stored,
-    /// The individual and its structural class, which identify its folder in a run.
+    /// The individual and its structural class, if a search found it.
     pub(crate) individual: Option<(u32, String)>,
     /// The candidate of which this is the part that stays slow without that one's cause.
     pub(crate) part_of: Option<usize>,
@@ -139,6 +142,10 @@ pub(crate) enum Fact {
     Located(Box<Location>),
     Explained(Box<Explained>),
     Bisected(Culprit),
+    /// What the search measured of an imported candidate.
+    Searched(Box<SearchResult>),
+    /// The folder of a run that shows it from now on.
+    Folder(Option<Folder>),
 }
 
 /// Why a candidate is in no defect.

@@ -2,7 +2,7 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use super::entries::Entry;
+use super::entry::Entry;
 use super::event::{Fact, Judgement, Setting, Stored};
 use super::steps::Step;
 use crate::defects::known::Pattern;
@@ -33,8 +33,14 @@ impl Error {
     }
 }
 
-/// The runs of a confirmation that need not be made again, and the receiver of each new one.
-pub(crate) type Runs<'a> = (&'a [RunRow], &'a (dyn Fn(&RunRow) + Sync));
+/// The runs of a confirmation.
+#[derive(Clone, Copy)]
+pub(crate) struct Runs<'a> {
+    /// Those that need not be made again.
+    pub(crate) known: &'a [RunRow],
+    /// Receives each new one.
+    pub(crate) on_run: &'a (dyn Fn(&RunRow) + Sync),
+}
 
 /// Runs solvers for the steps: a [`Session`](super::Session), or the released traits of a campaign.
 pub(crate) trait Examine: Sync + std::fmt::Debug {
@@ -190,7 +196,7 @@ impl<'a> Work<'a> {
             runs.push(run.clone());
             (self.on_runs)(runs.len() as u32);
         };
-        let verdict = examiner.verdict(script, is_full, (known, &on_run), self.interrupt);
+        let verdict = examiner.verdict(script, is_full, Runs { known, on_run: &on_run }, self.interrupt);
         let script = Stored(script.clone());
         let report = match &verdict {
             Ok(Verdict::Confirmed(confirmed)) => examiner.report(&script.0, confirmed),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::entries::Entry;
+use super::entry::Entry;
 use super::signature::{Signature, is_specific, listed};
 use crate::defects::explain::stacks::likeness;
 use crate::defects::triage::cause::{Certainty, Joined};

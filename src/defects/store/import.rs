@@ -1,59 +1,28 @@
-//! What a store takes in: the candidates of a run, the facts of another store, and the folders of formats 1 and 2.
-
-mod released;
+//! What a store takes in: the facts of another store, and what older releases kept only in folders.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::Path;
 
-use super::entries::{Entry, Store};
+use super::entry::Entry;
 use super::event::{Dismissal, Fact, Found, Setting, Stored};
+use super::state::Store;
+use crate::compat::defects::import::from_folders;
+pub(crate) use crate::compat::defects::import::from_list;
 use crate::defects::known::Pattern;
-use crate::fuzzing::record::format::DefectRecord;
-use crate::fuzzing::record::{DefectStore, INSTANCE};
 use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::support::storage::RecordError;
-pub(crate) use released::from_list;
 
-/// The store of a run with every candidate in its folders. That of an older run is made of its folders. Nothing is written.
+/// The store of a run; a new one with this setting if the run has none. Nothing is written.
 pub(crate) fn of_run(root: &Path, setting: &Setting) -> Result<Store, RecordError> {
-    let mut store = begun(root, setting)?;
-    from_folders(&mut store, &DefectStore::read(root)?, u32::MAX)?;
-    Ok(store)
+    completed(root, Store::read(root)?, setting)
 }
 
-/// The same without the candidates that nobody has examined.
-pub(crate) fn begun(root: &Path, setting: &Setting) -> Result<Store, RecordError> {
-    Store::read(root)?.map_or_else(|| released::of_run(root, setting), Ok)
-}
-
-/// Takes in the new candidates of the generations before this one. They are ordered by
-/// individual, because folders are numbered in the order in which evaluations end.
-pub(crate) fn from_folders(store: &mut Store, folders: &DefectStore, before: u32) -> Result<(), RecordError> {
-    let is_new = |store: &Store, it: &DefectRecord| !store.individuals.contains(&(it.id, it.class.clone()));
-    let mut new: Vec<&DefectRecord> = folders.all().filter(|it| it.generation < before && is_new(store, it)).collect();
-    new.sort_by_key(|record| record.id);
-    new.iter().try_for_each(|record| add_folder(store, folders, record).map(drop))
-}
-
-fn add_folder(store: &mut Store, folders: &DefectStore, record: &DefectRecord) -> Result<usize, RecordError> {
-    let (text, path) =
-        (folders.instance(record.number)?, folders.path(record.number).join(INSTANCE).display().to_string());
-    let script = parse(&text, &path, &ParseOptions { dialect: Some(store.setting().dialect) });
-    let unreadable = script.as_ref().err().map(|error| Dismissal::Unfit(error.to_string()));
-    let (name, individual) = (format!("{:03}", record.number), Some((record.id, record.class.clone())));
-    let id = store.add(Found {
-        name,
-        path,
-        text,
-        script: Stored(script.unwrap_or_default()),
-        individual,
-        ..Found::default()
-    });
-    if let Some(why) = unreadable {
-        store.note(id, Fact::Dismissed(why));
+/// The same from what the run has `stored`. Before format 5, only the folders had all candidates.
+pub(crate) fn completed(root: &Path, stored: Option<Store>, setting: &Setting) -> Result<Store, RecordError> {
+    match stored {
+        Some(store) if store.has_candidates() => Ok(store),
+        stored => from_folders(root, stored, setting),
     }
-    Ok(id)
 }
 
 /// Copies what `other` found out about the same scripts, as far as it holds under our limits. The caller has checked that the
@@ -90,7 +59,7 @@ pub(crate) fn adopt(store: &mut Store, other: &Store, known: &[Pattern]) {
         let holds = |fact: &Fact| match fact {
             Fact::Dismissed(Dismissal::Answered | Dismissal::Unfit(_)) => has_limit,
             Fact::Dismissed(Dismissal::Known(_)) => has_known,
-            Fact::Dismissed(_) => false,
+            Fact::Dismissed(_) | Fact::Searched(_) | Fact::Folder(_) => false,
             Fact::Narrowed(_) | Fact::Reduced(_) | Fact::Generalised(_) | Fact::Ran(_) | Fact::Bisected(_) => true,
             Fact::Numbered(_) => keeps_numbers,
             Fact::Judged(_) | Fact::Located(_) | Fact::Explained(_) => has_limits,

@@ -3,10 +3,11 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use super::entries::{Entry, Store};
+use super::entry::Entry;
 use super::examine::Examine;
 use super::grouping::{Cause, Link};
 use super::signature::{Signature, applications};
+use super::state::Store;
 use super::steps::Step;
 
 /// Scripts from `--known` that are narrowed for each cause before it is confirmed. A night leaves thousands.
@@ -17,12 +18,14 @@ const CONFIRM_TRIES: usize = 3;
 pub(super) struct Pending<'a> {
     pub(super) store: &'a Store,
     pub(super) examiner: &'a dyn Examine,
+    /// Only candidates before this generation are examined.
+    pub(super) generation: u32,
 }
 
 impl Pending<'_> {
     /// The candidates that wait for a step and can take it at the same time, the most useful first.
     pub(super) fn of(&self, step: Step) -> Vec<usize> {
-        let Pending { store, examiner } = *self;
+        let Pending { store, examiner, generation } = *self;
         let is_open = |id: &usize| store.entries[*id].dismissed.is_none() && !store.done.contains(&(step, *id));
         let ours = || (0..store.entries.len()).filter(|&id| !store.entries[id].found.is_known).filter(is_open);
         let waiting =
@@ -38,6 +41,7 @@ impl Pending<'_> {
             Step::Narrow => {
                 let mut ids: Vec<usize> = (0..store.entries.len())
                     .filter(|&id| store.entries[id].is_new() && !store.entries[id].found.is_known)
+                    .filter(|&id| store.entries[id].search.as_ref().is_none_or(|it| it.generation < generation))
                     .collect();
                 ids.sort_by_key(|&id| store.entries[id].tokens);
                 ids

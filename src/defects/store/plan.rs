@@ -1,6 +1,6 @@
 //! How the budget is divided: which steps may begin now.
 
-use super::entries::Store;
+use super::state::Store;
 use super::steps::Step;
 
 /// While a search runs, candidates of new causes may take this share of the solver time.
@@ -22,6 +22,8 @@ pub(crate) struct Plan {
     pub(super) left: f64,
     /// CPU seconds of narrowing after which a reduction comes first.
     pub(super) narrowing: f64,
+    /// Candidates of this generation and later ones wait. A store has such after a power cut has shortened the run's log.
+    pub(super) generation: u32,
 }
 
 /// Where a run stands.
@@ -33,11 +35,14 @@ pub(crate) struct Searched {
     pub(crate) learns: bool,
     /// Whether its share for confirmations lasts.
     pub(crate) confirms: bool,
+    /// Its next generation; `None` if the search is over.
+    pub(crate) generation: Option<u32>,
 }
 
 impl Plan {
     /// Between two generations.
-    pub(crate) fn of_search(store: &Store, Searched { seconds, learns, confirms }: Searched) -> Self {
+    pub(crate) fn of_search(store: &Store, searched: Searched) -> Self {
+        let Searched { seconds, learns, confirms, generation } = searched;
         let share = store.learning_seconds() / (store.learning_seconds() + seconds).max(f64::MIN_POSITIVE);
         let is_first = store.causes().next().is_none();
         let reduces = if learns { is_first || share < NEW_CAUSES } else { confirms };
@@ -59,6 +64,7 @@ impl Plan {
             most_seconds: longest_reduction(store),
             left: f64::INFINITY,
             narrowing: longest_reduction(store) / 5.0,
+            generation: generation.unwrap_or(u32::MAX),
         }
     }
 
@@ -78,7 +84,7 @@ impl Plan {
             .chain(further.iter().copied());
         let (most_seconds, steps) = (longest_reduction(store), all.filter(is_affordable).collect());
         let left = left.unwrap_or(f64::INFINITY);
-        Plan { steps, most_seconds, left, narrowing: most_seconds.min(left / 4.0) }
+        Plan { steps, most_seconds, left, narrowing: most_seconds.min(left / 4.0), generation: u32::MAX }
     }
 
     /// For how many candidates the budget pays a step at once, and the CPU seconds after which the reduction of each ends.

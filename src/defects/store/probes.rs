@@ -7,10 +7,10 @@ use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
 
-use super::entries::Store;
 use super::event::Event;
 use super::examine::{Examine, Work};
 use super::masking::{declarations, without_cause};
+use super::state::Store;
 use crate::defects::oracle::OracleError;
 use crate::defects::triage::expenses::{Expense, Purpose};
 use crate::smt::operator::crossover::conjoined;
@@ -37,14 +37,25 @@ const SHARE: f64 = 0.03;
 /// It takes these before any share applies.
 const AT_ONCE_SECONDS: f64 = 1.0;
 
-/// The probes for the next generation of a search whose evaluations took `searched` CPU seconds. `first_share` of those
-/// paces the first seconds of comparing.
+/// The search that asks for probes.
+pub(crate) struct Probing<'a> {
+    /// CPU seconds of its evaluations.
+    pub(crate) searched: f64,
+    /// The share of those that paces the first seconds of comparing.
+    pub(crate) first_share: f64,
+    /// Makes the scripts whose terms are compared.
+    pub(crate) fresh: &'a dyn Fn(&mut FuzzRng) -> Script,
+    pub(crate) rng: &'a mut FuzzRng,
+}
+
+/// The probes for the next generation of a search.
 pub(crate) fn probes(
-    (store, searched, first_share): (&mut Store, f64, f64),
+    store: &mut Store,
     examiner: &dyn Examine,
-    (fresh, rng): (&dyn Fn(&mut FuzzRng) -> Script, &mut FuzzRng),
+    probing: Probing<'_>,
     interrupt: &Interrupt,
 ) -> Result<Vec<Script>, OracleError> {
+    let Probing { searched, first_share, fresh, rng } = probing;
     let spent =
         store.spent().iter().find(|it| it.purpose == Purpose::FirstLooks).map_or(0.0, |it| it.spent.solver_seconds);
     let allowed = (AT_ONCE_SECONDS + first_share * searched).min(FIRST_SECONDS + SHARE * searched);

@@ -11,9 +11,10 @@ use std::time::Duration;
 
 use rustc_hash::FxBuildHasher;
 
-use super::entries::{Entry, Store};
+use super::entry::Entry;
 use super::event::{Dismissal, Explained, Fact, Setting};
 use super::examine::{Error, Examine, Runs, Work};
+use super::state::Store;
 use super::steps::Step;
 use crate::defects::explain::explainer::Explainer;
 use crate::defects::explain::{Location, Sampler, WhereTime, are_versions};
@@ -276,18 +277,18 @@ impl Examine for Session {
         let verifiers: Vec<&dyn Prover> = self.verifiers.iter().map(|prover| prover as &dyn Prover).collect();
         let reference = self.references.answering(script, self.limits.search_limit, interrupt)?.prover();
         // A run of format 2 has left all runs of a full one.
-        let (settings, seed_limit) = if is_full || runs.0.len() >= self.limits.usual_runs() as usize {
+        let (settings, seed_limit) = if is_full || runs.known.len() >= self.limits.usual_runs() as usize {
             (self.limits, self.limits.search_limit)
         } else {
             (self.first_limits(), self.short_limit())
         };
         let confirm = |target: &dyn Prover, is_safe: bool| {
             let is_of_mode = |run: &&RunRow| run.solver != target.name() || run.command.contains(SAFE_MODE) == is_safe;
-            let known: Vec<RunRow> = runs.0.iter().filter(is_of_mode).cloned().collect();
+            let known: Vec<RunRow> = runs.known.iter().filter(is_of_mode).cloned().collect();
             Confirmation { target, reference, verifiers: &verifiers, settings, pool: &self.pool }.confirm_with(
                 (script, seed_limit),
                 &known,
-                runs.1,
+                runs.on_run,
                 interrupt,
             )
         };

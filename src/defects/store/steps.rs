@@ -1,10 +1,11 @@
 //! The steps from a candidate to a report, and [`advance`], which does the most useful pending one.
 
-use super::entries::{Entry, Store};
+use super::entry::Entry;
 use super::event::{Dismissal, Event, Fact, Found, Stored};
 use super::examine::{Error, Examine, Work};
 use super::pending::Pending;
 use super::plan::Plan;
+use super::state::Store;
 use crate::defects::triage::expenses::{Expense, Purpose};
 use crate::solvers::solver::process::Interrupt;
 use crate::support::isolate::isolated;
@@ -149,7 +150,7 @@ pub(crate) fn is_pending(store: &Store, examiner: &dyn Examine, plan: &Plan) -> 
 }
 
 fn next(store: &Store, examiner: &dyn Examine, plan: &Plan) -> Option<(Step, Vec<usize>)> {
-    let pending = Pending { store, examiner };
+    let pending = Pending { store, examiner, generation: plan.generation };
     let mut steps = plan.steps.clone();
     // A long queue of scripts with one cause must not keep a new cause waiting.
     let is_overdue = store.narrowing > plan.narrowing;

@@ -5,16 +5,14 @@ use std::path::Path;
 
 use proptest::prelude::*;
 
-use super::event::Judgement;
 use super::masking::hidden;
 use super::views::List;
 use super::*;
 use crate::fuzzing::config::{Config, Settings};
-use crate::fuzzing::record::format::{DefectRecord, DefectState};
-use crate::fuzzing::record::{SearchRuns, open_defects};
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
+
+mod folders;
 
 const AT: &str = r#"(= (str.at a n) "x")"#;
 const NUMBER: &str = "(= (str.from_int n) a)";
@@ -203,44 +201,6 @@ fn a_store_that_is_cut_anywhere_opens_and_goes_on_and_damage_names_its_line() {
         fs::write(&file, damaged).expect("writable");
         assert!(read().expect_err("damage").to_string().contains("line 3"));
     }
-}
-
-#[test]
-fn defects_get_the_lowest_numbers_of_a_run_and_no_candidate_is_lost() {
-    let root = tempfile::tempdir().expect("a folder");
-    let (mut store, mut folders) = (empty(root.path()), open_defects(root.path()).expect("folders"));
-    for (id, atom) in (10..).zip([PRODUCT, ATOMS[5], BOTH]) {
-        let (reason, class, target, reference, number, generation, target_seconds, reference_seconds) =
-            Default::default();
-        let state = DefectState::Candidate;
-        let record = DefectRecord {
-            number,
-            id,
-            generation,
-            state,
-            reason,
-            class,
-            target_seconds,
-            reference_seconds,
-            target,
-            reference,
-        };
-        let runs = SearchRuns { target: &Timed::skipped(), reference: &Timed::skipped(), limit_seconds: 1.0 };
-        folders.add(record, &store.setting().text(&script(atom)), &runs).expect("writable");
-    }
-    import::from_folders(&mut store, &folders, 1).expect("readable");
-    let part = store.add(Found { part_of: Some(2), ..store.entries[2].found.clone() });
-    for (id, atom) in [(2, AT), (part, NUMBER)] {
-        store.note(id, Fact::Reduced(Box::new(Reduced::imported(script(atom)))));
-        confirm(&mut store, id);
-    }
-    for _ in 0..2 {
-        views::write_run(&mut store, &mut folders, true).expect("writable");
-        folders = open_defects(root.path()).expect("folders");
-        let all: Vec<_> = folders.all().map(|it| (it.number, it.id, it.state == DefectState::Confirmed)).collect();
-        assert_eq!(all, [(1, 12, true), (2, 12, true), (4, 10, false), (5, 11, false)]);
-    }
-    assert!(fs::read_to_string(root.path().join("defects/002/reduced.smt2")).expect("a script").contains(NUMBER));
 }
 
 #[test]

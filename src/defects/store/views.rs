@@ -1,13 +1,17 @@
 //! What users read of a store. Every view has the same defects under the same numbers, and can be written again at any time.
 
+mod candidate;
 mod files;
+mod record;
 mod issues;
 mod list;
 mod run;
 
+pub(crate) use candidate::{candidate_report, confirmation_lines, csv_lines, runs_table};
 pub(crate) use files::{causes_in, write_triage};
 pub(crate) use list::List;
-pub(crate) use run::write_run;
+pub use record::{DefectRecord, DefectState};
+pub(crate) use run::{RunFolders, Tally};
 
 /// The list of a triage, for people and for programs.
 pub(crate) const LIST: &str = "triage.md";
@@ -19,5 +23,12 @@ pub(crate) const REPORT: &str = "report.md";
 pub(crate) const REPORT_JSON: &str = "report.json";
 pub(crate) const ISSUE: &str = "issue.md";
 pub(crate) const WITNESSES: &str = "witnesses";
+pub(crate) const INSTANCE: &str = "instance.smt2";
+/// In the folders of a run only.
+pub(crate) const RECORD: &str = "defect.json";
+pub(crate) const RUNS: &str = "runs.csv";
+/// The runs of a confirmation, one JSON object per line, and the script that they are of.
+pub(crate) const CONFIRMATION: &str = "confirmation.jsonl";
+pub(crate) const CONFIRMED: &str = "confirmation.script";
 /// The start of the `reason` of a candidate that is a witness of a defect.
 pub(crate) const HAS_CAUSE: &str = "it has the cause of defect";

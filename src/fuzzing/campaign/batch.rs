@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use super::population::Known;
 use super::workers::{Order, Outcome, Workers};
-use super::{Campaign, CampaignError, Confirmable, EvaluateError, Source, StopReason};
+use super::{Campaign, CampaignError, EvaluateError, Source, StopReason};
 use crate::defects::oracle::candidate::{Failing, candidate};
 use crate::fuzzing::record::format::{EvaluationRow, Place};
 use crate::fuzzing::record::{Climbed, Recorded};
@@ -162,12 +162,12 @@ impl Campaign<'_> {
         let place = Place { coverage_score: self.score_now(evaluated), charged_seconds, ..Place::default() };
         let row = EvaluationRow::new(evaluated, text.len() as u64, trace_lines, place);
         let (spent, answered_by) = (self.clock.spent(), climbed.reference);
-        self.recorder.climbed((evaluated, climbed), &row, spent)?;
+        self.recorder.climbed(evaluated, climbed, &row, spent)?;
         let (limit, observed) = (self.setup.config.limit, &evaluated.observation);
         let gives_up = self.recorder.screening().unknown_counts
             && candidate(&observed.target, &observed.reference, limit) == Some(Failing::GivesUp);
         if evaluated.valid && (gives_up || known.is_slow((limit, self.state.slow_after))) {
-            self.save_candidate(&Confirmable::of(evaluated, text), answered_by)?;
+            self.save_candidate(evaluated, text, answered_by)?;
             self.state.totals.candidates += 1;
             self.shown.candidates += 1;
         }

@@ -1,36 +1,10 @@
-//! A candidate is saved in the run's `candidates/` as soon as its evaluation ends.
+//! A candidate goes into the run's defect store as soon as its evaluation ends.
 
-use super::{Campaign, CampaignError};
-use crate::fuzzing::record::SearchRuns;
-use crate::fuzzing::record::format::{DefectRecord, DefectState};
+use super::{Campaign, CampaignError, Source};
+use crate::defects::store::{Candidate, Examine, SearchResult, SearchRun, Setting, Stored, import};
+use crate::fuzzing::record::copy_candidates;
 use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::{Evaluated, Timed};
-
-/// A candidate, as it is saved.
-#[derive(Clone, Debug)]
-pub struct Confirmable {
-    id: u32,
-    generation: u32,
-    class: String,
-    target: Timed,
-    reference: Timed,
-    /// The script in the target's dialect.
-    text: String,
-}
-
-impl Confirmable {
-    /// A candidate from its evaluation.
-    pub(super) fn of(evaluated: &Evaluated, text: String) -> Self {
-        Confirmable {
-            id: evaluated.individual.id.0,
-            generation: evaluated.individual.generation,
-            class: class_of(&evaluated.individual.script),
-            target: evaluated.observation.target.clone(),
-            reference: evaluated.observation.reference.clone(),
-            text,
-        }
-    }
-}
+use crate::solvers::evaluate::individual::Evaluated;
 
 /// The structural class of a script: how many assertions, and which operators how often. Candidates of one class are
 /// likely one defect.
@@ -41,33 +15,42 @@ pub(super) fn class_of(script: &Script) -> String {
 }
 
 impl Campaign<'_> {
-    /// Saves a candidate, on which the run's reference of this number, from 0, was quick.
-    pub(super) fn save_candidate(&mut self, candidate: &Confirmable, reference: usize) -> Result<(), CampaignError> {
-        let config = self.setup.config;
-        let further =
-            reference.checked_sub(1).and_then(|index| self.recorder.screening().further_references.get(index));
-        let record = DefectRecord {
-            number: 0,
-            id: candidate.id,
-            generation: candidate.generation,
-            state: DefectState::Candidate,
-            reason: String::new(),
-            class: candidate.class.clone(),
-            target_seconds: candidate.target.cpu_seconds,
-            reference_seconds: candidate.reference.cpu_seconds,
-            target: config.target.clone(),
-            reference: further.unwrap_or(&config.reference).clone(),
-        };
-        let runs = SearchRuns {
-            target: &candidate.target,
-            reference: &candidate.reference,
-            limit_seconds: match self.recorder.screening().ladder {
+    /// Opens the run's store, and completes the folders that a kill has left behind it. A replay takes both from its run.
+    pub(super) fn open_store(&mut self) -> Result<(), CampaignError> {
+        let directory = self.recorder.directory();
+        if let Source::Replay(log) = self.setup.source
+            && log.root() != directory.root()
+        {
+            copy_candidates(&log.root(), directory)?;
+        }
+        let own = || Setting { dialect: self.setup.dialect, ..Setting::of_run(self.setup.config) };
+        self.store = import::of_run(directory.root(), &self.examiner.map_or_else(own, Examine::setting))?;
+        Ok(self.folders.update_candidates(&mut self.store)?)
+    }
+
+    /// Saves a candidate, on which the run's reference of this number, from 0, was quick. `text` is what the target read.
+    pub(super) fn save_candidate(
+        &mut self,
+        evaluated: &Evaluated,
+        text: String,
+        reference: usize,
+    ) -> Result<(), CampaignError> {
+        let (config, screening) = (self.setup.config, self.recorder.screening());
+        let (individual, observed) = (&evaluated.individual, &evaluated.observation);
+        let further = reference.checked_sub(1).and_then(|index| screening.further_references.get(index));
+        let search = SearchResult {
+            generation: individual.generation,
+            limit_seconds: match screening.ladder {
                 // Its limit of work may have ended the run earlier.
-                Some(rungs) => rungs.last.as_secs_f64().min((candidate.target.cpu_seconds * 1e3).floor() / 1e3),
+                Some(rungs) => rungs.last.as_secs_f64().min((observed.target.cpu_seconds * 1e3).floor() / 1e3),
                 None => config.limit.as_secs_f64(),
             },
+            target: SearchRun::of(&config.target, &observed.target),
+            reference: SearchRun::of(further.unwrap_or(&config.reference), &observed.reference),
+            imported: None,
         };
-        self.recorder.candidate(record, &candidate.text, &runs)?;
-        Ok(())
+        let script = Stored(individual.script.compacted());
+        let candidate = Candidate { individual: (individual.id.0, class_of(&individual.script)), script, text, search };
+        Ok(self.folders.add(&mut self.store, candidate)?)
     }
 }

@@ -1,12 +1,11 @@
-//! Between generations the run hands its candidates to the defect store, and lets that advance within its share of the budget.
+//! Between generations the run lets the defect store advance within its share of the budget.
 
 use std::time::{Duration, Instant};
 
 use super::released::Released;
 use super::{Campaign, CampaignError, Source, StopReason};
-use crate::defects::store::{
-    self, Examine, Plan, Searched, Stage, Step, Store, Told, advance, import, is_pending, views,
-};
+use crate::defects::store::Store;
+use crate::defects::store::{self, Examine, Plan, Searched, Stage, Step, Told, advance, is_pending};
 use crate::smt::smtlib::printer::assertions_in_brief;
 
 /// The most that a run goes past its budget of wall time. Users are promised 5 s, which leaves time to start and to write.
@@ -25,6 +24,15 @@ impl From<store::Error> for CampaignError {
             store::Error::Evaluate(error) => error.into(),
         }
     }
+}
+
+/// What a run wants of its candidates now.
+#[derive(Clone, Copy, Debug)]
+struct Examining {
+    learns: bool,
+    confirms: bool,
+    /// Why the search is over, if it is.
+    ending: Option<StopReason>,
 }
 
 impl<'a> Campaign<'a> {
@@ -47,39 +55,29 @@ impl<'a> Campaign<'a> {
         if !(learns || confirms) || (ending.is_none() && self.is_next_begun()) {
             return Ok(());
         }
-        let is_first = self.store.is_none();
-        let mut store = self.store.take().map_or_else(|| self.opened_store(examiner), Ok)?;
-        let before = if ending.is_some() { u32::MAX } else { self.state.next_generation() };
-        import::from_folders(&mut store, self.recorder.defects(), before)?;
-        let has_advanced = self.advance_all(&mut store, examiner, (learns, confirms), ending)?;
-        if (is_first || has_advanced || ending.is_some()) && !store.entries().is_empty() {
-            store.save()?;
-            views::write_run(&mut store, self.recorder.folders(), confirms && (is_first || ending.is_some()))?;
+        let is_first = !std::mem::replace(&mut self.has_examined, true);
+        self.store.set(examiner.setting());
+        let has_advanced = self.advance_all(examiner, Examining { learns, confirms, ending })?;
+        if (is_first || has_advanced || ending.is_some()) && !self.store.entries().is_empty() {
+            self.store.save()?;
+            if confirms && (is_first || ending.is_some()) {
+                self.folders.update(&mut self.store)?;
+            } else {
+                self.folders.update_candidates(&mut self.store)?;
+            }
             if learns {
-                self.learn_from(&store)?;
+                self.learn_from_store()?;
             }
         }
         if learns {
-            self.aim(&mut store, examiner)?;
+            self.aim(examiner)?;
         }
-        self.store = Some(store);
         Ok(())
     }
 
-    fn opened_store(&self, examiner: &dyn Examine) -> Result<Store, CampaignError> {
-        let mut store = import::begun(self.recorder.directory().root(), &examiner.setting())?;
-        store.set(examiner.setting());
-        Ok(store)
-    }
-
     /// Says whether any step was done.
-    fn advance_all(
-        &mut self,
-        store: &mut Store,
-        examiner: &dyn Examine,
-        (learns, confirms): (bool, bool),
-        ending: Option<StopReason>,
-    ) -> Result<bool, CampaignError> {
+    fn advance_all(&mut self, examiner: &dyn Examine, examining: Examining) -> Result<bool, CampaignError> {
+        let Examining { learns, confirms, .. } = examining;
         let (monitor, mut has_advanced) = (self.setup.monitor, false);
         let tell = |Told { step, entry, stage }: Told<'_>| {
             let number = entry.found.name.parse().unwrap_or(0);
@@ -93,8 +91,8 @@ impl<'a> Campaign<'a> {
                 _ => monitor.learning(number, result.as_deref()),
             }
         };
-        while let Some((plan, deadline)) = self.plan(store, (learns, confirms), ending) {
-            if !is_pending(store, examiner, &plan) {
+        while let Some((plan, deadline)) = self.plan(examining) {
+            if !is_pending(&self.store, examiner, &plan) {
                 break;
             }
             // After a power cut, a fact stands only with the generations before it.
@@ -102,17 +100,19 @@ impl<'a> Campaign<'a> {
             // What a run does not learn from counts as confirmation.
             let unlearned = |store: &Store| store.seconds() - if learns { store.learning_seconds() } else { 0.0 };
             let numbers = |store: &Store| store.defects().map(|it| (it.number, it.best)).collect::<Vec<_>>();
-            let (seconds, earlier) = (unlearned(store), numbers(store));
+            let (seconds, earlier) = (unlearned(&self.store), numbers(&self.store));
+            let store = &mut self.store;
             let step = self.setup.interrupt.until(deadline, |halt| advance(store, examiner, &plan, &tell, halt))?;
-            self.clock.add_confirmation(unlearned(store) - seconds);
+            self.clock.add_confirmation(unlearned(&self.store) - seconds);
             has_advanced = true;
-            let now = numbers(store);
+            let now = numbers(&self.store);
             if confirms && (now != earlier || matches!(step, Some(Step::Locate | Step::Generalise))) {
-                views::write_run(store, self.recorder.folders(), true)?;
+                self.folders.update(&mut self.store)?;
                 monitor.standing(&self.progress());
             }
             for (_, best) in now.into_iter().filter(|(number, _)| earlier.iter().all(|(it, _)| it != number)) {
-                monitor.defect(&assertions_in_brief(&store.setting().text(store.entries()[best].reported())));
+                let script = self.store.entries()[best].reported();
+                monitor.defect(&assertions_in_brief(&self.store.setting().text(script)));
             }
             if step.is_none() {
                 break;
@@ -122,13 +122,9 @@ impl<'a> Campaign<'a> {
     }
 
     /// What may be done now, and until when. A run without a defect may go past its budget for one.
-    fn plan(
-        &self,
-        store: &Store,
-        (learns, confirms): (bool, bool),
-        ending: Option<StopReason>,
-    ) -> Option<(Plan, Option<Instant>)> {
-        let (config, spent) = (self.setup.config, self.clock.spent());
+    fn plan(&self, examining: Examining) -> Option<(Plan, Option<Instant>)> {
+        let Examining { learns, confirms, ending } = examining;
+        let (config, spent, store) = (self.setup.config, self.clock.spent(), &self.store);
         let seconds = self.state.totals.charged_seconds - self.state.knowledge.seconds;
         let is_spent = |budget: Duration| learns && seconds + store.learning_seconds() >= budget.as_secs_f64();
         let is_over = ending == Some(StopReason::Budget)
@@ -140,7 +136,9 @@ impl<'a> Campaign<'a> {
         let has_time = !self.setup.interrupt.is_set() && (!is_over || may_exceed) && !self.clock.is_past(budget);
         let share = config.confirm.share * self.setup.pool.current_num_threads() as f64 * spent.wall_seconds;
         let confirms = confirms && (is_owed || is_over || spent.confirm_seconds < share);
-        has_time.then(|| (Plan::of_search(store, Searched { seconds, learns, confirms }), self.clock.deadline(budget)))
+        let searched =
+            Searched { seconds, learns, confirms, generation: ending.is_none().then(|| self.state.next_generation()) };
+        has_time.then(|| (Plan::of_search(store, searched), self.clock.deadline(budget)))
     }
 }
 
@@ -149,9 +147,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_run_ends_within_a_minute_of_its_budget() {
-        assert_eq!(grace(Duration::from_secs(2)), Duration::from_secs(1));
-        assert_eq!(grace(Duration::from_hours(8)), LONGEST_GRACE);
-        assert!(LONGEST_GRACE < Duration::from_mins(1));
+    fn no_budget_is_exceeded_by_the_promised_five_seconds_or_by_more_than_half() {
+        for budget in [0, 1, 500, 2_000, 9_000, 11_000, 60_000, 8 * 3_600_000].map(Duration::from_millis) {
+            // Starting and writing the results take time too.
+            assert!(grace(budget) + Duration::from_secs(1) < Duration::from_secs(5), "{budget:?}");
+            assert!(grace(budget) <= budget / 2, "{budget:?}");
+            assert_eq!(grace(budget).is_zero(), budget.is_zero(), "a first confirmation may exceed {budget:?}");
+        }
     }
 }

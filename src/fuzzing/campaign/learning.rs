@@ -8,7 +8,8 @@ use std::collections::BTreeSet;
 use super::{Campaign, CampaignError, Setup, Source};
 use crate::defects::known::{self, Numbers, Pattern, PatternError, neutralised};
 use crate::defects::oracle::OracleError;
-use crate::defects::store::{Examine, Operators, Signature, Store, probes, without_cause};
+use crate::defects::store::Signature;
+use crate::defects::store::{Examine, Operators, Probing, probes, without_cause};
 use crate::fuzzing::record::{Lesson, read_lessons};
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
@@ -103,28 +104,30 @@ impl Campaign<'_> {
     }
 
     /// Lets the next generation aim at the rewrites in which target and reference differ. The paper's variants do not.
-    pub(super) fn aim(&mut self, store: &mut Store, examiner: &dyn Examine) -> Result<(), CampaignError> {
+    pub(super) fn aim(&mut self, examiner: &dyn Examine) -> Result<(), CampaignError> {
         let (setup, generation) = (self.setup, self.state.next_generation());
         let share = self.state.preset.sources.iter().find_map(|(source, _)| source.probing_share());
         if let Some(share) = share.filter(|_| generation > 0) {
             let searched = self.state.totals.charged_seconds - self.state.knowledge.seconds;
             let rng = &mut rng_for(setup.config.seed ^ STREAM, generation, u32::MAX);
-            let before = store.learning_seconds();
-            match probes((store, searched, share), examiner, (&|rng| setup.fresh.generate(rng), rng), setup.interrupt) {
+            let before = self.store.learning_seconds();
+            let probing = Probing { searched, first_share: share, fresh: &|rng| setup.fresh.generate(rng), rng };
+            match probes(&mut self.store, examiner, probing, setup.interrupt) {
                 Err(OracleError::Interrupted) => {}
                 probes => self.state.knowledge.probes = probes?,
             }
             // The search pays for the comparison now, whether or not a defect follows.
-            if store.learning_seconds() > before {
-                store.save()?;
-                self.learn_from(store)?;
+            if self.store.learning_seconds() > before {
+                self.store.save()?;
+                self.learn_from_store()?;
             }
         }
         Ok(())
     }
 
     /// Records the store's new witnesses and patterns, and the time that they took.
-    pub(super) fn learn_from(&mut self, store: &Store) -> Result<(), CampaignError> {
+    pub(super) fn learn_from_store(&mut self) -> Result<(), CampaignError> {
+        let store = &self.store;
         self.state.knowledge.avoided = store.avoided();
         self.state.shares.credit(store.first_individuals());
         if let Some(schedule) = &mut self.state.schedule {

@@ -3,22 +3,21 @@
 use std::time::Duration;
 
 use super::{Campaign, Progress};
-use crate::fuzzing::record::format::DefectState::{Candidate, Confirmed, Refuted};
+use crate::defects::store::views::Tally;
 use crate::fuzzing::record::format::Spent;
 
 impl Campaign<'_> {
     /// Where the run stands.
     pub(super) fn progress(&self) -> Progress {
         let stop = &self.setup.config.stop;
-        let all = self.recorder.defects();
-        let defects = all.count(Confirmed);
+        let Tally { defects, candidates, explained, refuted } = self.folders.tally().unwrap_or_default();
         let members = self.state.population.iter().map(|member| member.known.evaluated.t_score);
         let standing = Progress {
             generation: self.state.next_generation(),
             defects,
-            candidates: all.count(Candidate),
-            explained: all.all().filter(|it| it.state == Candidate && !it.reason.is_empty()).count() as u64,
-            refuted: all.count(Refuted),
+            candidates,
+            explained,
+            refuted,
             distinct: self.setup.config.learn.then_some(defects),
             lines: (!self.setup.lines.line_of_slot.is_empty()).then(|| self.state.archive.covered_lines() as u64),
             front: self.state.population.iter().filter(|member| member.rank == 0).count() as u64,

@@ -108,7 +108,7 @@ impl Examine for Released<'_> {
     }
 
     fn verdict(&self, script: &Script, _: bool, runs: Runs<'_>, interrupt: &Interrupt) -> Result<Verdict, OracleError> {
-        self.confirm.ok_or(OracleError::Interrupted)?.confirm(script, runs.0, runs.1, interrupt)
+        self.confirm.ok_or(OracleError::Interrupted)?.confirm(script, runs.known, runs.on_run, interrupt)
     }
 
     fn usual_runs(&self) -> Option<u32> {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::population::Member;
 use super::statistics::{hypervolume_of_population, mean, pareto_front, timeouts};
 use super::{Campaign, CampaignError, StopReason};
-use crate::fuzzing::record::format::{CoverageRow, DefectState, FrontRow, Summary, tracefile};
+use crate::fuzzing::record::format::{CoverageRow, FrontRow, Summary, tracefile};
 use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::support::storage::names;
 
@@ -55,7 +55,7 @@ impl Campaign<'_> {
         let population = &self.state.population;
         let totals = &self.state.totals;
         let spent = self.clock.spent();
-        let count = |state| self.recorder.defects().count(state);
+        let tally = self.folders.tally().unwrap_or_default();
         // What came after the search of a run that is resumed stands until something else comes after it.
         let (aftermath, afterwards_seconds) = self.recorder.afterwards();
         let counts_lines = !self.setup.lines.file_of_slot.is_empty();
@@ -80,9 +80,9 @@ impl Campaign<'_> {
             mean_lines: counts_lines.then(|| mean(population, |known| known.lines() as f64)),
             mean_t_score: mean(population, |known| known.evaluated.t_score),
             timeouts: timeouts(population, self.state.slow_after),
-            defects: count(DefectState::Confirmed),
-            candidates: count(DefectState::Candidate),
-            refuted: count(DefectState::Refuted),
+            defects: tally.defects,
+            candidates: tally.candidates,
+            refuted: tally.refuted,
             mean_complexity: mean(population, |known| known.evaluated.complexity as f64),
             hypervolume: counts_lines.then(|| hypervolume_of_population(population, config.limit)),
             invalid: totals.invalid,

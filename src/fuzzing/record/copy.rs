@@ -30,7 +30,16 @@ const OF_THE_SEARCH: [&str; 16] = [
 /// # Errors
 /// [`RecordError::Read`], [`RecordError::Write`].
 pub(crate) fn copy_search(from: &Path, to: &RunDirectory) -> Result<(), RecordError> {
-    for name in OF_THE_SEARCH {
+    replace(&OF_THE_SEARCH, from, to)
+}
+
+/// The same for the defect store and its folders alone. A replay runs no solver, so it takes over what became of the candidates.
+pub(crate) fn copy_candidates(from: &Path, to: &RunDirectory) -> Result<(), RecordError> {
+    replace(&[names::STORE, names::CANDIDATES, names::DEFECTS], from, to)
+}
+
+fn replace(names: &[&str], from: &Path, to: &RunDirectory) -> Result<(), RecordError> {
+    for name in names {
         let (source, target) = (from.join(name), to.path(name));
         if target.is_dir() {
             fs::remove_dir_all(&target).and_then(|()| fs::create_dir(&target)).map_err(RecordError::write(&target))?;
@@ -44,7 +53,7 @@ pub(crate) fn copy_search(from: &Path, to: &RunDirectory) -> Result<(), RecordEr
     Ok(())
 }
 
-pub(super) fn copy(source: &Path, target: &Path) -> Result<(), RecordError> {
+pub(crate) fn copy(source: &Path, target: &Path) -> Result<(), RecordError> {
     if !source.is_dir() {
         return fs::copy(source, target).map(drop).map_err(RecordError::write(target));
     }

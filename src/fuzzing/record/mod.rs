@@ -7,7 +7,7 @@
 mod beginning;
 mod checkpoint;
 mod copy;
-mod defects;
+
 pub mod format;
 mod frame;
 mod journal;
@@ -25,16 +25,13 @@ mod traces;
 pub use beginning::{read_environment, read_lines, read_seeds};
 pub(crate) use beginning::{read_screening, write_screening};
 pub use checkpoint::Checkpoint;
-pub(crate) use copy::copy_search;
-pub(crate) use defects::INSTANCE;
-pub(crate) use defects::NOT_SLOW;
-pub use defects::{
-    BY_TRIAGE, DefectStore, Findings, RunList, SearchRuns, open_defects, read_confirmation, read_defect,
-};
+pub(crate) use copy::{copy, copy_candidates, copy_search};
+
 pub use journal::{Journal, TOLD};
 pub use lessons::{Lesson, read_lessons};
 pub(crate) use log::Climbed;
 pub use log::{Damage, ObservationLog, Recorded, Similarities, StoppedWithin};
+pub(crate) use reader::read_records;
 pub use reader::{DefectRun, RecordedDefect, read_defects, read_members, read_population, read_summary};
 pub use recorder::{OBSERVATION_LOG, Recorder};
 pub use result_set::ResultSet;

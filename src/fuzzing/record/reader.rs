@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use serde::Deserialize;
 
 use super::checkpoint::Checkpoint;
-use super::defects::{INSTANCE, RUNS, STATE};
 use super::format::{DefectRecord, DefectState, Summary};
+use crate::defects::store::views::{INSTANCE, RECORD, RUNS};
 use crate::support::storage::{RecordError, names, read_json};
 
 /// The summary of a run; `None` while it has none.
@@ -78,34 +78,54 @@ pub struct DefectRun {
 /// [`RecordError::Read`], [`RecordError::Damaged`].
 pub fn read_defects(root: &Path) -> Result<Vec<RecordedDefect>, RecordError> {
     let mut defects = Vec::new();
+    for (folder, record) in read_records(root)? {
+        match RecordedDefect::read(&folder, record) {
+            // The run has just renumbered it.
+            Err(_) if !folder.exists() => {}
+            defect => defects.push(defect?),
+        }
+    }
+    Ok(defects)
+}
+
+impl RecordedDefect {
+    fn read(folder: &Path, record: DefectRecord) -> Result<Self, RecordError> {
+        let path = folder.join(INSTANCE);
+        let instance = fs::read_to_string(&path).map_err(RecordError::read(&path))?;
+        let reduced = fs::read_to_string(folder.join(names::REDUCED)).ok();
+        let reduced = reduced.filter(|_| record.state == DefectState::Confirmed);
+        let path = folder.join(RUNS);
+        let table = fs::read(&path).map_err(RecordError::read(&path))?;
+        let mut reader = csv::ReaderBuilder::new().flexible(true).from_reader(table.as_slice());
+        let runs: Result<Vec<DefectRun>, csv::Error> = reader.deserialize().collect();
+        let runs = runs.map_err(|error| RecordError::damaged(&path, error))?;
+        Ok(RecordedDefect { folder: folder.to_owned(), record, instance, reduced, runs })
+    }
+}
+
+/// The folders of a run's defects and candidates with their records, by number.
+pub(crate) fn read_records(root: &Path) -> Result<Vec<(PathBuf, DefectRecord)>, RecordError> {
+    let mut records = Vec::new();
     for home in [names::DEFECTS, names::CANDIDATES].map(|name| root.join(name)).iter().filter(|home| home.is_dir()) {
         for entry in fs::read_dir(home).map_err(RecordError::read(home))? {
             let folder = entry.map_err(RecordError::read(home))?.path();
-            let path = folder.join(STATE);
-            // A folder without a state is what a killed process left, or is just being made.
+            let path = folder.join(RECORD);
+            // A folder without a record is the user's, or was left by a killed run of an older release.
             let Ok(json) = fs::read(&path) else { continue };
             let record: DefectRecord =
                 serde_json::from_slice(&json).map_err(|error| RecordError::damaged(&path, error))?;
-            let path = folder.join(INSTANCE);
-            let instance = fs::read_to_string(&path).map_err(RecordError::read(&path))?;
-            let reduced = fs::read_to_string(path.with_file_name(names::REDUCED)).ok();
-            let reduced = reduced.filter(|_| record.state == DefectState::Confirmed);
-            let path = folder.join(RUNS);
-            let table = fs::read(&path).map_err(RecordError::read(&path))?;
-            let mut reader = csv::ReaderBuilder::new().flexible(true).from_reader(table.as_slice());
-            let runs: Result<Vec<DefectRun>, csv::Error> = reader.deserialize().collect();
-            let runs = runs.map_err(|error| RecordError::damaged(&path, error))?;
-            defects.push(RecordedDefect { folder, record, instance, reduced, runs });
+            records.push((folder, record));
         }
     }
-    defects.sort_by_key(|defect| defect.record.number);
-    Ok(defects)
+    records.sort_by_key(|(_, record)| record.number);
+    Ok(records)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::fuzzing::record::format::ResultRow;
+    use crate::support::storage::{read_last_row, read_rows};
 
     const HEADER: &str = "id,limit_seconds,target_result,target_seconds,target_memory_bytes,reference_result,\
                           reference_seconds,reference_memory_bytes\n";

@@ -4,15 +4,14 @@ mod evaluations;
 mod generations;
 
 use std::collections::BTreeMap;
+use std::sync::OnceLock;
 use std::time::Instant;
 
 use super::Climbed;
 use super::beginning;
 use super::checkpoint::Checkpoint;
-use super::defects::{DefectStore, Findings, RunList, SearchRuns};
 use super::format::{
-    Aftermath, CoverageRow, DefectRecord, DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, LineTable,
-    Spent, Summary, SuspectRow,
+    Aftermath, CoverageRow, Environment, EvaluationRow, FrontRow, GenerationRow, LineTable, Spent, Summary, SuspectRow,
 };
 use super::lessons::{Lesson, LessonStore};
 use super::log::ObservationLog;
@@ -21,7 +20,7 @@ use super::result;
 use super::scripts::ScriptLog;
 use super::suspects::SuspectStore;
 use super::traces::TraceStore;
-use crate::defects::oracle::performance::RunRow;
+use crate::compat::defects::folders::DefectStore;
 use crate::defects::oracle::suspicion::Suspicion;
 use crate::fuzzing::config::{Config, Screening};
 use crate::support::storage::table::Table;
@@ -40,7 +39,8 @@ pub struct Recorder {
     evaluations: Table<EvaluationRow>,
     generations: Table<GenerationRow>,
     traces: TraceStore,
-    defects: DefectStore,
+    /// Only for the released methods that return or change the folders of candidates. A campaign never opens it.
+    pub(crate) folders: OnceLock<DefectStore>,
     suspects: SuspectStore,
     lessons: LessonStore,
     scripts: ScriptLog,
@@ -122,7 +122,7 @@ impl Recorder {
             log: ObservationLog::open(&observations.join(OBSERVATION_LOG))?,
             generations: Table::open(&directory.path(names::GENERATIONS))?,
             traces: TraceStore::open(&observations.join(TRACES))?,
-            defects: DefectStore::open(&directory.path(names::CANDIDATES), &directory.path(names::DEFECTS))?,
+            folders: OnceLock::new(),
             suspects: SuspectStore::open(directory.root())?,
             lessons: LessonStore::open(directory.root())?,
             scripts: ScriptLog::open(directory.root())?,
@@ -183,28 +183,6 @@ impl Recorder {
         &self.traces
     }
 
-    /// The suspicions so far.
-    pub fn defects(&self) -> &DefectStore {
-        &self.defects
-    }
-
-    pub(crate) fn folders(&mut self) -> &mut DefectStore {
-        &mut self.defects
-    }
-
-    /// Saves a candidate.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn candidate(
-        &mut self,
-        record: DefectRecord,
-        instance: &str,
-        runs: &SearchRuns<'_>,
-    ) -> Result<(), RecordError> {
-        self.defects.add(record, instance, runs)
-    }
-
     /// Whether a script of this class raises a suspicion that none of its class has raised.
     pub fn wants_suspect(&self, suspicion: Suspicion, class: &str) -> bool {
         self.suspects.wants(suspicion, class)
@@ -235,20 +213,6 @@ impl Recorder {
     /// How many scripts this program failed on.
     pub fn internal_errors(&self) -> u64 {
         internal_errors::count(&self.directory.path(names::INTERNAL_ERRORS))
-    }
-
-    /// Takes over how the confirmations of the run in `root` ended, whose evaluations this run repeats.
-    ///
-    /// # Errors
-    /// [`RecordError`] if they cannot be read, or written here.
-    pub fn adopt_confirmations(&mut self, root: &std::path::Path) -> Result<(), RecordError> {
-        if root == self.directory.root() {
-            return Ok(());
-        }
-        if root.join(names::STORE).is_file() {
-            super::copy::copy(&root.join(names::STORE), &self.directory.path(names::STORE))?;
-        }
-        self.defects.adopt(&[root.join(names::CANDIDATES), root.join(names::DEFECTS)])
     }
 
     /// What came after the search when this run stopped last, and the wall seconds of it; nothing of a new run, or of one
@@ -282,38 +246,6 @@ impl Recorder {
     /// [`RecordError::Write`].
     pub fn lesson(&mut self, lesson: &Lesson) -> Result<(), RecordError> {
         self.lessons.add(lesson)
-    }
-
-    /// Begins, or goes on with, the confirmation of a script of a suspicion: the runs that need not be made again, and the list
-    /// for the others.
-    ///
-    /// # Errors
-    /// [`RecordError::Read`], [`RecordError::Write`].
-    pub fn begin_confirmation(&self, number: u32, script: &str) -> Result<(Vec<RunRow>, RunList), RecordError> {
-        self.defects.begin_confirmation(number, script)
-    }
-
-    /// Opens the list of the runs that confirm a suspicion's script as it was found.
-    ///
-    /// # Errors
-    /// [`RecordError::Read`], [`RecordError::Write`].
-    pub fn confirmation(&self, number: u32, known: &[RunRow]) -> Result<RunList, RecordError> {
-        self.defects.run_list(number, known)
-    }
-
-    /// Records how a confirmation ended.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn conclude(
-        &mut self,
-        number: u32,
-        state: DefectState,
-        reason: String,
-        runs: &[RunRow],
-        findings: Findings<'_>,
-    ) -> Result<(), RecordError> {
-        self.defects.conclude(number, state, reason, runs, findings)
     }
 
     /// Writes the result set: scripts by file name, the front, the archive as a table and as LCOV has it (not where no lines

@@ -7,22 +7,26 @@ use super::earlier::Earlier;
 use super::job_summary;
 use crate::commands::job::recorded::recorded;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
-use crate::defects::store::views::LIST;
-use crate::fuzzing::record::format::{Aftermath, DefectState, Environment, Summary};
-use crate::fuzzing::record::open_defects;
+use crate::defects::store::views::{LIST, Tally};
+use crate::fuzzing::record::format::{Aftermath, Environment, Summary};
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::storage::{RunDirectory, names, read_json};
 
-/// Brings the counts of a run's summary up to date with its folders, and writes it. Returns how many new wrong answers, wrong
-/// models and crashes of the run's two solvers its hunt found, plus the fixed defects that fail again.
+/// Completes a run's summary by its triage and hunt, and writes it. `tally` has the counts if the store has changed since the search.
+/// Returns how many new wrong answers, wrong models and crashes of the run's two solvers its hunt found, plus the fixed defects
+/// that fail again.
 ///
 /// # Errors
 /// When a record cannot be read or written.
-pub(in crate::commands::job) fn recount(run: &RunDirectory, summary: &mut Summary) -> anyhow::Result<u64> {
+pub(in crate::commands::job) fn recount(
+    run: &RunDirectory,
+    summary: &mut Summary,
+    tally: Option<Tally>,
+) -> anyhow::Result<u64> {
     let (root, mut aftermath) = (run.root(), Aftermath::default());
-    let folders = open_defects(root)?;
-    [summary.defects, summary.candidates, summary.refuted] =
-        [DefectState::Confirmed, DefectState::Candidate, DefectState::Refuted].map(|state| folders.count(state));
+    if let Some(Tally { defects, candidates, refuted, .. }) = tally {
+        (summary.defects, summary.candidates, summary.refuted) = (defects, candidates, refuted);
+    }
     if root.join(names::TRIAGE).join(LIST).is_file() {
         (aftermath.distinct_defects, aftermath.untriaged_defects) = (Some(summary.defects), Some(0));
         aftermath.triage = Some(format!("{}/{LIST}", names::TRIAGE));

@@ -9,6 +9,7 @@ use super::aftermath::recount;
 use super::suspects::{judge_suspects, unjudged};
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::triage::{TriageRequest, triaged};
+use crate::defects::store::views::RunFolders;
 use crate::fuzzing::campaign::{Report, Reserve, StopReason, grace};
 use crate::fuzzing::config::Config;
 use crate::fuzzing::record::format::Summary;
@@ -71,19 +72,19 @@ impl Afterwards<'_> {
         // No other process is to go on in the directory meanwhile.
         let directory = RunDirectory::open(root)?;
         let mut summary = report.summary.clone();
-        let begun = Instant::now();
+        let (begun, mut folders) = (Instant::now(), RunFolders::new(root));
         if report.reason != StopReason::Interrupted {
-            self.triage_and_hunt(&directory, &summary, interrupt)?;
+            self.triage_and_hunt(&mut folders, &summary, interrupt)?;
             summary.afterwards_seconds += begun.elapsed().as_secs_f64();
         }
-        let own = recount(&directory, &mut summary)?;
+        let own = recount(&directory, &mut summary, folders.tally())?;
         Ok((summary, own))
     }
 
     /// Lets the run's store advance within the allowance, and writes `triage/`. Without an allowance, it only writes.
     fn triage(
         &self,
-        run: &RunDirectory,
+        run: &mut RunFolders,
         config: &Config,
         allowance: Option<Allowance>,
         interrupt: &Interrupt,
@@ -96,13 +97,14 @@ impl Afterwards<'_> {
         triaged(&request, Some(run), interrupt, allowance.map_or(Some(Instant::now()), |it| it.deadline)).map(drop)
     }
 
-    fn triage_and_hunt(&self, run: &RunDirectory, summary: &Summary, interrupt: &Interrupt) -> anyhow::Result<()> {
-        let root = run.root();
+    fn triage_and_hunt(&self, run: &mut RunFolders, summary: &Summary, interrupt: &Interrupt) -> anyhow::Result<()> {
+        let root = &run.root().to_owned();
         let time = Time::of(self.jobs, root, summary)?;
         let suspects = if self.hunts { unjudged(root)? } else { Vec::new() };
         let (config, _) = recorded(root)?;
         // A list that is there must not fall behind the run.
-        let wants_list = (self.triages && summary.defects + summary.candidates > 0) || run.path(names::TRIAGE).is_dir();
+        let wants_list =
+            (self.triages && summary.defects + summary.candidates > 0) || root.join(names::TRIAGE).is_dir();
         if wants_list && config.confirm.enabled && !interrupt.is_set() {
             self.triage(run, &config, time.for_triage(suspects.is_empty()).filter(|_| self.triages), interrupt)?;
         }

@@ -9,7 +9,8 @@ use crate::defects::hunt::outcome::names::HELPERS;
 use crate::defects::oracle::suspicion::Suspicion;
 use crate::defects::store::views::{HAS_CAUSE, causes_in};
 use crate::fuzzing::record::format::{Aftermath, EvaluationRow, Summary};
-use crate::fuzzing::record::{DefectStore, read_screening};
+use crate::fuzzing::record::read_records;
+use crate::fuzzing::record::read_screening;
 use crate::smt::smtlib::printer::assertions_in_brief;
 use crate::solvers::solver::installed::is_same_file;
 use crate::support::number::counted;
@@ -79,9 +80,9 @@ impl Fuzzed {
                 format!("{defects} confirmed, {candidates}")
             }
         };
-        let folders = DefectStore::read(&self.root).ok().filter(|_| *candidates > 0);
+        let records = if *candidates > 0 { read_records(&self.root).unwrap_or_default() } else { Vec::new() };
         let share = |what: &str, is_one: &dyn Fn(&str) -> bool| {
-            let count = folders.iter().flat_map(DefectStore::all).filter(|it| is_one(&it.reason)).count();
+            let count = records.iter().filter(|(_, it)| is_one(&it.reason)).count();
             (count > 0).then(|| format!("{count} {what}"))
         };
         let shares = [

@@ -3,7 +3,7 @@
 use super::Session;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
-use crate::defects::store::entries::Entry;
+use crate::defects::store::entry::Entry;
 use crate::defects::store::examine::Work;
 
 /// The family, the beginnings of the theories' names, and options that choose another procedure.

@@ -5,7 +5,7 @@ use crate::defects::known::{Numbers, neutralised};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow};
-use crate::defects::store::entries::Entry;
+use crate::defects::store::entry::Entry;
 use crate::defects::store::event::{Dismissal, Fact, Form, Stored};
 use crate::defects::store::examine::Work;
 use crate::defects::store::masking::{masked, pieces, with_assertions};

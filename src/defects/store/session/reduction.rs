@@ -11,7 +11,7 @@ use crate::defects::oracle::references::as_read;
 use crate::defects::reduce::concatenations::flattened;
 use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow};
 use crate::defects::reduce::{Ended, Reduction, reduce};
-use crate::defects::store::entries::Entry;
+use crate::defects::store::entry::Entry;
 use crate::defects::store::event::{Dismissal, Fact, Form, Reduced, Stored};
 use crate::defects::store::examine::{Examine, Work};
 use crate::defects::store::signature::{Operators, applications};

@@ -4,15 +4,14 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::Duration;
 
-use super::{CLUSTERS, ISSUE, JSON, LIST, List, REPORT, REPORT_JSON, WITNESSES, issues};
+use super::{CLUSTERS, INSTANCE, ISSUE, JSON, LIST, List, REPORT, REPORT_JSON, WITNESSES, issues};
 use crate::defects::explain::FLAME_GRAPH;
 use crate::defects::oracle::evidence::{Instance, as_found};
-use crate::defects::store::entries::Store;
 use crate::defects::store::event::Dismissal;
+use crate::defects::store::state::Store;
 use crate::defects::triage::benchexec;
 use crate::defects::triage::cause::CauseReport;
 use crate::defects::triage::known::Known;
-use crate::fuzzing::record::INSTANCE;
 use crate::solvers::solver::process::Limits;
 use crate::support::storage::names::{INTERNAL_ERRORS, PATTERN, REDUCED};
 use crate::support::storage::{RecordError, internal_errors, read_json, rendered};

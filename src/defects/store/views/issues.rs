@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use super::List;
-use crate::defects::store::entries::Store;
+use crate::defects::store::state::Store;
 use crate::defects::triage::issue::Issue;
 use crate::defects::triage::known::Known;
 use crate::defects::triage::variants::logic_name;

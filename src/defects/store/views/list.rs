@@ -6,15 +6,15 @@ use serde_json::Value;
 
 use crate::defects::matrix::releases::Release;
 use crate::defects::reduce::size::Size;
-use crate::defects::store::entries::{Entry, Store};
+use crate::defects::store::entry::Entry;
 use crate::defects::store::event::{Dismissal, Explained};
 use crate::defects::store::grouping::Cause;
+use crate::defects::store::state::Store;
 use crate::defects::triage::cause::CauseReport;
 use crate::defects::triage::known::Known;
 use crate::defects::triage::overview::{Dropped, Reason, Stopped, Triage};
 use crate::defects::triage::report::{Defect, Member, PatternReport};
 use crate::defects::triage::severity::Severity;
-use crate::fuzzing::record::NOT_SLOW;
 
 /// The defects, the worst first.
 #[derive(Debug)]
@@ -92,7 +92,7 @@ fn is_listed(store: &Store, cause: &Cause) -> bool {
 pub(super) fn why_dropped(store: &Store, id: usize) -> Option<Reason> {
     let refusal = |id: usize| Some(store.entries[id].judged.as_ref()?.refusal()?.reason.to_string());
     Some(match (&store.entries[id].dismissed, store.grouping.cause_of(id)) {
-        (Some(Dismissal::Answered), _) => Reason::Unfit(NOT_SLOW.to_owned()),
+        (Some(Dismissal::Answered), _) => Reason::Unfit("not slow at the whole limit".to_owned()),
         (Some(Dismissal::Known(name)), _) => Reason::Unfit(format!("explained by the known pattern {name}")),
         (Some(Dismissal::SameAs(name)), _) => Reason::SameAs(name.clone()),
         (Some(Dismissal::Unfit(why)), _) => Reason::Unfit(why.clone()),

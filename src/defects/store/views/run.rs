@@ -1,91 +1,189 @@
-//! A run's `defects/` and `candidates/`: the folder of each defect has its number, and each candidate says what became of it.
+//! Writes a run's `defects/` and `candidates/` from its store.
+//!
+//! The store is saved first, a folder appears and disappears as a whole, and old folders go last. So a kill may leave a script in
+//! two folders until the run goes on, but it removes no script.
 
 use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
 
+use super::candidate::Shown;
 use super::files::{OPTIONAL, of_defect};
-use super::list::why_dropped;
-use super::{HAS_CAUSE, ISSUE, List, REPORT_JSON, WITNESSES};
-use crate::defects::store::entries::Store;
-use crate::defects::store::event::Dismissal;
-use crate::fuzzing::record::format::{DefectRecord, DefectState};
-use crate::fuzzing::record::{DefectStore, INSTANCE};
-use crate::support::storage::{RecordError, rendered};
+use super::{DefectRecord, DefectState, INSTANCE, List, RECORD};
+use crate::defects::store::{Candidate, Folder, Store};
+use crate::support::storage::{RecordError, names, rendered};
 
-/// Brings the folders up to date; `defects/` only `with_defects`.
-pub(crate) fn write_run(store: &mut Store, folders: &mut DefectStore, with_defects: bool) -> Result<(), RecordError> {
-    if with_defects {
-        write_defects(store, folders)?;
+/// Where a folder lies while it is made or removed.
+const UNFINISHED: &str = "folder.new";
+
+/// The folders of a run, counted by state.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Tally {
+    pub(crate) defects: u64,
+    pub(crate) candidates: u64,
+    /// The candidates whose cause is known.
+    pub(crate) explained: u64,
+    pub(crate) refuted: u64,
+}
+
+/// Writes the folders of a run whose lock the caller holds.
+#[derive(Debug)]
+pub(crate) struct RunFolders {
+    root: PathBuf,
+    /// What this process has made each folder say.
+    written: BTreeMap<Folder, DefectRecord>,
+}
+
+impl RunFolders {
+    pub(crate) fn new(root: &Path) -> Self {
+        RunFolders { root: root.to_owned(), written: BTreeMap::new() }
     }
-    let records = by_individual(folders);
-    for (id, entry) in store.entries.iter().enumerate().filter(|(_, entry)| entry.found.part_of.is_none()) {
-        let Some(record) = entry.found.individual.as_ref().and_then(|individual| records.get(individual)) else {
-            continue;
-        };
-        let defect =
-            store.grouping.cause_of(id).filter(|it| it.known.is_none() && store.entries[it.best].is_confirmed());
-        let is_refuted =
-            entry.dismissed == Some(Dismissal::Answered) || entry.judged.as_ref().is_some_and(|it| it.refutes());
-        let (state, reason) = match (defect.and_then(|cause| cause.number), why_dropped(store, id)) {
-            (Some(number), _) => (DefectState::Candidate, format!("{HAS_CAUSE} {number:03}")),
-            (None, Some(why)) => {
-                (if is_refuted { DefectState::Refuted } else { DefectState::Candidate }, why.to_string())
+
+    pub(crate) fn root(&self) -> &Path {
+        &self.root
+    }
+
+    /// `None` if this process has written no folder.
+    pub(crate) fn tally(&self) -> Option<Tally> {
+        let mut tally = Tally::default();
+        for record in self.written.values() {
+            match record.state {
+                DefectState::Confirmed => tally.defects += 1,
+                DefectState::Refuted => tally.refuted += 1,
+                DefectState::Candidate => {
+                    tally.candidates += 1;
+                    tally.explained += u64::from(!record.reason.is_empty());
+                }
             }
-            (None, None) => continue,
+        }
+        (!self.written.is_empty()).then_some(tally)
+    }
+
+    /// Saves a candidate of the search in the store, unless it is there, and writes its folder.
+    pub(crate) fn add(&mut self, store: &mut Store, candidate: Candidate) -> Result<(), RecordError> {
+        let Some(id) = store.add_candidate(candidate) else { return Ok(()) };
+        store.save()?;
+        store.entries[id].folder.map_or(Ok(()), |folder| self.write_candidate(store, id, folder))
+    }
+
+    /// Saves the store and brings all folders up to date.
+    pub(crate) fn update(&mut self, store: &mut Store) -> Result<(), RecordError> {
+        store.assign_defect_folders();
+        self.write(store, true)
+    }
+
+    /// The same, but `defects/` stays as it is unless a folder is missing there.
+    pub(crate) fn update_candidates(&mut self, store: &mut Store) -> Result<(), RecordError> {
+        let is_missing = |folder: Folder| matches!(folder, Folder::Defect(_)) && !folder.path(&self.root).is_dir();
+        if store.folders().into_keys().any(is_missing) { self.update(store) } else { self.write(store, false) }
+    }
+
+    fn write(&mut self, store: &mut Store, with_defects: bool) -> Result<(), RecordError> {
+        if !store.has_candidates() {
+            return Ok(());
+        }
+        store.save()?;
+        let folders = store.folders();
+        let has_changed = !self.written.keys().eq(folders.keys());
+        let list = with_defects.then(|| List::of(store, None));
+        for (&folder, &id) in &folders {
+            match folder {
+                Folder::Candidate(_) => self.write_candidate(store, id, folder)?,
+                Folder::Defect(_) => self.write_defect(store, list.as_ref(), id, folder)?,
+            }
+        }
+        self.written.retain(|folder, _| folders.contains_key(folder));
+        if has_changed { self.remove_others(store.last_folder) } else { Ok(()) }
+    }
+
+    fn write_candidate(&mut self, store: &Store, id: usize, folder: Folder) -> Result<(), RecordError> {
+        let Some(shown) = Shown::of(store, id, folder) else { return Ok(()) };
+        if self.written.get(&folder) != Some(&shown.record) {
+            // The record is written last, so a folder that has it is complete.
+            if !self.has_file(folder, RECORD, &json(&shown.record)) {
+                self.write_folder(folder, &shown.candidate_files(), &[], &shown.record)?;
+            }
+            self.written.insert(folder, shown.record);
+        }
+        Ok(())
+    }
+
+    fn write_defect(
+        &mut self,
+        store: &Store,
+        list: Option<&List>,
+        id: usize,
+        folder: Folder,
+    ) -> Result<(), RecordError> {
+        let (entry, Some(shown)) = (&store.entries[id], Shown::of(store, id, folder)) else { return Ok(()) };
+        // The store lacks the evidence of an imported defect, so its folder stays until it is confirmed again.
+        let is_imported = entry.judged.as_ref().is_some_and(|judged| judged.verdict.is_none());
+        let listed = list.and_then(|list| Some((list, list.ids.iter().position(|ids| ids[0] == id)?)));
+        if let Some((list, index)) = listed
+            && !(is_imported && self.has_file(folder, INSTANCE, &entry.found.text))
+        {
+            let mut files = of_defect(store, list, index);
+            files.extend(shown.defect_files(store.setting().text(entry.reported())));
+            self.write_folder(folder, &files, &OPTIONAL, &shown.record)?;
+        }
+        self.written.insert(folder, shown.record);
+        Ok(())
+    }
+
+    fn has_file(&self, folder: Folder, name: &str, text: &str) -> bool {
+        fs::read(folder.path(&self.root).join(name)).is_ok_and(|there| there == text.as_bytes())
+    }
+
+    fn write_folder(
+        &self,
+        folder: Folder,
+        files: &BTreeMap<String, String>,
+        optional: &[&str],
+        record: &DefectRecord,
+    ) -> Result<(), RecordError> {
+        let fill = |path: &Path| {
+            rendered::write(path, files, optional)?;
+            rendered::write(path, &BTreeMap::from([(RECORD.to_owned(), json(record))]), &[])
         };
-        if record.state != DefectState::Confirmed && record.reason != reason {
-            let runs = entry
-                .judged
-                .as_ref()
-                .and_then(|it| it.refusal().map(|it| &it.runs).or(it.evidence().map(|it| &it.runs)));
-            folders.restate(DefectRecord { state, reason, ..record.clone() }, runs.map_or(&[], |runs| runs))?;
+        let path = folder.path(&self.root);
+        if path.is_dir() {
+            return fill(&path);
         }
+        let unfinished = self.cleared()?;
+        fill(&unfinished)?;
+        let parent = path.parent().filter(|parent| !parent.is_dir());
+        parent
+            .map_or(Ok(()), fs::create_dir)
+            .and_then(|()| fs::rename(unfinished, &path))
+            .map_err(RecordError::write(&path))
     }
-    Ok(())
+
+    /// Removes the folders that the store has given up. One with a number above `last` is the user's.
+    fn remove_others(&self, last: u32) -> Result<(), RecordError> {
+        let kinds = [(names::CANDIDATES, Folder::Candidate as fn(u32) -> Folder), (names::DEFECTS, Folder::Defect)];
+        for (name, kind) in kinds {
+            let entries = fs::read_dir(self.root.join(name)).into_iter().flatten().flatten();
+            let numbers: Vec<u32> = entries.filter_map(|entry| entry.file_name().to_str()?.parse().ok()).collect();
+            let others = numbers.into_iter().filter(|&number| number <= last).map(kind);
+            for path in others.filter(|it| !self.written.contains_key(it)).map(|it| it.path(&self.root)) {
+                if path.is_dir() {
+                    fs::rename(&path, self.cleared()?).map_err(RecordError::write(&path))?;
+                }
+            }
+        }
+        self.cleared().map(drop)
+    }
+
+    /// The place of an unfinished folder, without what lay there.
+    fn cleared(&self) -> Result<PathBuf, RecordError> {
+        let path = self.root.join(UNFINISHED);
+        if path.exists() {
+            fs::remove_dir_all(&path).map_err(RecordError::write(&path))?;
+        }
+        Ok(path)
+    }
 }
 
-fn by_individual(folders: &DefectStore) -> BTreeMap<(u32, String), DefectRecord> {
-    folders.all().map(|record| ((record.id, record.class.clone()), record.clone())).collect()
-}
-
-fn write_defects(store: &mut Store, folders: &mut DefectStore) -> Result<(), RecordError> {
-    let home = |best: usize| store.entries[best].found.individual.clone();
-    let mut wanted: BTreeMap<u32, _> = store.defects().filter_map(|it| Some((it.number?, home(it.best)?))).collect();
-    let confirmed: Vec<DefectRecord> = folders.all().filter(|it| it.state == DefectState::Confirmed).cloned().collect();
-    for DefectRecord { number, id, class, .. } in confirmed {
-        if wanted.get(&number) == Some(&(id, class)) {
-            wanted.remove(&number);
-        } else {
-            folders.demote(number, "another witness shows its cause".to_owned())?;
-            rendered::write(&folders.path(number), &BTreeMap::new(), &[WITNESSES, REPORT_JSON, ISSUE])?;
-        }
-    }
-    // First the numbers, which the reports name. A folder moves to `defects/` only when its report is in it.
-    let mut placed = Vec::new();
-    for (&number, (id, class)) in &wanted {
-        let is_taken = |it: &DefectRecord| it.state == DefectState::Confirmed || placed.contains(&it.number);
-        let own = folders.all().filter(|it| it.id == *id && it.class == *class).min_by_key(|it| is_taken(it));
-        // A script with two causes needs two folders.
-        let Some((from, is_copied)) = own.map(|it| (it.number, is_taken(it))) else { continue };
-        folders.renumber(from, number, is_copied)?;
-        placed.push(number);
-    }
-    let records = by_individual(folders);
-    for found in store.entries.iter_mut().map(|entry| &mut entry.found) {
-        if let Some(record) = found.individual.as_ref().and_then(|individual| records.get(individual)) {
-            let state = if placed.contains(&record.number) { DefectState::Confirmed } else { record.state };
-            found.name = format!("{:03}", record.number);
-            found.path = folders.home(record.number, state).join(INSTANCE).display().to_string();
-        }
-    }
-    let list = List::of(store, None);
-    for (index, defect) in list.triage.defects.iter().enumerate() {
-        let (number, best) = (defect.number as u32, &store.entries[list.ids[index][0]]);
-        let evidence = best.judged.as_ref().and_then(|judged| judged.evidence());
-        // The folder of an older run stays as it is until its defect is confirmed again.
-        if placed.contains(&number) || (evidence.is_some() && !wanted.contains_key(&number)) {
-            rendered::write(&folders.path(number), &of_defect(store, &list, index), &OPTIONAL)?;
-            folders.confirm(number, &defect.instance, evidence.map_or(&[], |evidence| &evidence.runs))?;
-        }
-    }
-    Ok(())
+fn json(record: &DefectRecord) -> String {
+    serde_json::to_string_pretty(record).unwrap_or_default()
 }

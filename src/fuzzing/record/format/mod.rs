@@ -2,7 +2,7 @@
 
 mod checkpoint;
 mod coverage;
-mod defect;
+
 mod environment;
 mod evaluation;
 mod frame;
@@ -13,9 +13,9 @@ mod result;
 mod summary;
 mod suspect;
 
+pub use crate::defects::store::views::{DefectRecord, DefectState};
 pub use checkpoint::{CheckpointRecord, MemberRecord};
 pub use coverage::{CoverageRow, LineTable};
-pub use defect::{DefectRecord, DefectState};
 pub use environment::{Environment, SolverRecord};
 pub use evaluation::{EvaluationRow, Place};
 pub(super) use frame::FrameHead;

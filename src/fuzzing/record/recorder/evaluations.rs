@@ -18,13 +18,14 @@ impl Recorder {
     /// # Errors
     /// [`RecordError::Write`]; earlier records stay.
     pub fn evaluation(&mut self, evaluated: &Evaluated, row: &EvaluationRow, spent: Spent) -> Result<(), RecordError> {
-        self.climbed((evaluated, Climbed::default()), row, spent)
+        self.climbed(evaluated, Climbed::default(), row, spent)
     }
 
     /// The same, with what the ladder added to it.
     pub(crate) fn climbed(
         &mut self,
-        (evaluated, climbed): (&Evaluated, Climbed),
+        evaluated: &Evaluated,
+        climbed: Climbed,
         row: &EvaluationRow,
         spent: Spent,
     ) -> Result<(), RecordError> {

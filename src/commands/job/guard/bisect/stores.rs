@@ -8,12 +8,13 @@ use anyhow::Context;
 use crate::commands::job::fuzz::aftermath::recount;
 use crate::commands::job::input::read;
 use crate::defects::guard::test::Test;
-use crate::defects::store::views::{self, JSON, List};
-use crate::defects::store::{Entry, Fact, Store};
+use crate::defects::store::views::{self, JSON, List, RunFolders};
+use crate::defects::store::{Entry, Fact, Store, import};
 use crate::defects::triage::cause::Culprit;
-use crate::fuzzing::record::{open_defects, read_summary};
+use crate::fuzzing::record::read_summary;
 use crate::support::number::counted;
 use crate::support::stderr::progress;
+use crate::support::storage::version;
 use crate::support::storage::{RunDirectory, names, read_json};
 
 /// A witness lies so deep below a store at most: `RUN/triage/clusters/NNN/witnesses/FILE`.
@@ -39,6 +40,11 @@ fn update(home: &Path, culprits: &BTreeMap<String, Culprit>) -> anyhow::Result<(
     let out = if run.is_some() { home.join(names::TRIAGE) } else { home.to_owned() };
     let _alone = run.is_none().then(|| RunDirectory::claim(home)).transpose()?;
     let Some(mut store) = Store::read(home)? else { return Ok(()) };
+    if run.is_some() {
+        version::stamp(home)?;
+        let setting = store.setting().clone();
+        store = import::completed(home, Some(store), &setting)?;
+    }
     let new = |entry: &Entry| {
         let culprit = culprits.get(&store.setting().text(entry.witness())).filter(|_| !entry.found.is_known)?;
         // A commit says more than a release.
@@ -54,9 +60,8 @@ fn update(home: &Path, culprits: &BTreeMap<String, Culprit>) -> anyhow::Result<(
         }
     }
     store.save()?;
-    if run.is_some() {
-        views::write_run(&mut store, &mut open_defects(home)?, true)?;
-    }
+    let mut folders = RunFolders::new(home);
+    folders.update(&mut store)?;
     let earlier = read_json::<serde_json::Value>(&out.join(JSON))?;
     let list = List::of(&store, earlier.as_ref().and_then(|it| serde_json::from_value(it["stopped"].clone()).ok()));
     // A run's `triage/` with a store of its own is another triage.
@@ -64,7 +69,7 @@ fn update(home: &Path, culprits: &BTreeMap<String, Culprit>) -> anyhow::Result<(
         views::write_triage(&store, &list, &out)?;
     }
     if let Some((run, mut summary)) = run.zip(read_summary(home)?) {
-        recount(&run, &mut summary)?;
+        recount(&run, &mut summary, folders.tally())?;
     }
     progress!(
         "{}: the culprits are recorded; it has {} now. Defects with the same first bad commit are merged, and \

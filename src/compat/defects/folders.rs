@@ -1,18 +1,19 @@
-//! The folders `candidates/` and `defects/`: one folder per suspicion, saved the moment it arises, moved when confirmed.
+//! The released way to keep candidates in the folders `candidates/` and `defects/` alone. The program keeps them in its store.
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use super::format::{DefectRecord, DefectState};
 use crate::defects::oracle::performance::RunRow;
-use crate::support::markdown::fenced;
-use crate::support::storage::file::write_atomically;
-use crate::support::storage::{RecordError, names, read_json};
-use runs::{CONFIRMATION, CONFIRMED, forget_confirmation, search_runs, with_confirmation};
+use crate::defects::store::views::{
+    CONFIRMATION, CONFIRMED, DefectRecord, DefectState, INSTANCE, RECORD, REPORT, RUNS, candidate_report, runs_table,
+};
+use crate::support::storage::{RecordError, names, read_json, write_atomically};
 pub use runs::{RunList, SearchRuns, read_confirmation};
+use runs::{forget_confirmation, with_confirmation};
 
-mod numbers;
+mod adoption;
+mod recorder;
 mod runs;
 
 /// The folders of a run's candidates and defects.
@@ -34,44 +35,24 @@ pub struct Findings<'a> {
     pub pattern: Option<&'a str>,
 }
 
-pub(super) const STATE: &str = "defect.json";
-pub(crate) const INSTANCE: &str = "instance.smt2";
-pub(super) const RUNS: &str = "runs.csv";
-const REPORT: &str = "report.md";
 /// Why a suspicion is a defect that a triage has confirmed.
 pub const BY_TRIAGE: &str = "confirmed by the triage";
-/// Why a candidate of the ladder is refuted without a confirmation.
-pub(crate) const NOT_SLOW: &str = "not slow at the whole limit";
 /// What a candidate's report says until a confirmation has ended.
 const NOT_CONFIRMED: &str = "Not confirmed yet.";
 
 impl DefectStore {
+    fn empty(candidates: &Path, confirmed: &Path) -> Self {
+        DefectStore { candidates: candidates.to_owned(), confirmed: confirmed.to_owned(), defects: BTreeMap::new() }
+    }
+
     /// Opens the folders, or makes them, and reads what is there.
-    pub(super) fn open(candidates: &Path, confirmed: &Path) -> Result<Self, RecordError> {
-        let mut store = DefectStore {
-            candidates: candidates.to_owned(),
-            confirmed: confirmed.to_owned(),
-            defects: BTreeMap::new(),
-        };
+    fn open(candidates: &Path, confirmed: &Path) -> Result<Self, RecordError> {
+        let mut store = DefectStore::empty(candidates, confirmed);
         for folder in [candidates, confirmed] {
             fs::create_dir_all(folder).map_err(RecordError::write(folder))?;
             for (found, record) in records_in(folder)? {
                 store.settle(&record, &found)?;
                 store.defects.insert(record.number, record);
-            }
-        }
-        Ok(store)
-    }
-
-    /// Reads the folders of the run in `root`. Nothing is changed, so another process may work there.
-    pub(crate) fn read(root: &Path) -> Result<Self, RecordError> {
-        let (candidates, confirmed) = (root.join(names::CANDIDATES), root.join(names::DEFECTS));
-        let mut store = DefectStore { candidates, confirmed, defects: BTreeMap::new() };
-        for folder in [store.candidates.clone(), store.confirmed.clone()].iter().filter(|folder| folder.is_dir()) {
-            for (found, record) in records_in(folder)? {
-                if found == store.home(record.number, record.state) {
-                    store.defects.insert(record.number, record);
-                }
             }
         }
         Ok(store)
@@ -83,7 +64,7 @@ impl DefectStore {
         if home == now { Ok(()) } else { fs::rename(now, &home).map_err(RecordError::write(&home)) }
     }
 
-    pub(crate) fn home(&self, number: u32, state: DefectState) -> PathBuf {
+    fn home(&self, number: u32, state: DefectState) -> PathBuf {
         let folder = if state == DefectState::Confirmed { &self.confirmed } else { &self.candidates };
         folder.join(format!("{number:03}"))
     }
@@ -104,13 +85,8 @@ impl DefectStore {
     }
 
     /// Saves a new candidate, unless the individual is one already. The record's number is assigned here.
-    pub(crate) fn add(
-        &mut self,
-        mut record: DefectRecord,
-        instance: &str,
-        runs: &SearchRuns<'_>,
-    ) -> Result<(), RecordError> {
-        // After damage to the log, the same number may be another script's: src/campaign/restore.rs.
+    fn add(&mut self, mut record: DefectRecord, instance: &str, runs: &SearchRuns<'_>) -> Result<(), RecordError> {
+        // After damage to the log, the same number may be another script's
         if self.all().any(|defect| defect.id == record.id && defect.class == record.class) {
             return Ok(());
         }
@@ -118,8 +94,10 @@ impl DefectStore {
         let folder = self.path(record.number);
         fs::create_dir_all(&folder).map_err(RecordError::write(&folder))?;
         write_atomically(&folder.join(INSTANCE), instance.as_bytes())?;
-        write_atomically(&folder.join(RUNS), &search_runs(&record, runs))?;
-        write_atomically(&folder.join(REPORT), candidate_report(&record, instance, runs).as_bytes())?;
+        let search = runs.result(&record);
+        write_atomically(&folder.join(RUNS), runs_table(&search, std::iter::empty()).as_bytes())?;
+        let report = candidate_report(&DefectRecord { reason: String::new(), ..record.clone() }, &search, instance);
+        write_atomically(&folder.join(REPORT), report.as_bytes())?;
         write_state(&folder, &record)?;
         self.defects.insert(record.number, record);
         Ok(())
@@ -143,14 +121,14 @@ impl DefectStore {
     }
 
     /// The list of the runs of a confirmation of this suspicion's script as it was found, beginning with those `known`.
-    pub(super) fn run_list(&self, number: u32, known: &[RunRow]) -> Result<RunList, RecordError> {
+    fn run_list(&self, number: u32, known: &[RunRow]) -> Result<RunList, RecordError> {
         self.begin_confirmation(number, &self.instance(number)?)?;
         RunList::beginning_with(known, self.path(number).join(CONFIRMATION))
     }
 
     /// Begins, or goes on with, the confirmation of a script of this suspicion: the runs of just this script that need not be
     /// made again, and the list to which each is added when it ends.
-    pub(super) fn begin_confirmation(&self, number: u32, script: &str) -> Result<(Vec<RunRow>, RunList), RecordError> {
+    fn begin_confirmation(&self, number: u32, script: &str) -> Result<(Vec<RunRow>, RunList), RecordError> {
         let folder = self.path(number);
         let known = match read_confirmation(&folder)? {
             Some((confirmed, runs)) if confirmed == script => runs,
@@ -166,7 +144,7 @@ impl DefectStore {
 
     /// Records how a confirmation ended: the state, all runs, and what was found out. The list of the runs stays where they
     /// confirmed: a triage need not make them again.
-    pub(super) fn conclude(
+    fn conclude(
         &mut self,
         number: u32,
         state: DefectState,
@@ -256,7 +234,7 @@ pub fn open_defects(root: &Path) -> Result<DefectStore, RecordError> {
 /// # Errors
 /// [`RecordError`] if it cannot be read.
 pub fn read_defect(folder: &Path) -> Result<Option<DefectRecord>, RecordError> {
-    read_json(&folder.join(STATE))
+    read_json(&folder.join(RECORD))
 }
 
 fn write_findings(folder: &Path, findings: Findings<'_>) -> Result<(), RecordError> {
@@ -270,11 +248,11 @@ fn write_findings(folder: &Path, findings: Findings<'_>) -> Result<(), RecordErr
 }
 
 /// The suspicions in a folder, each with its own folder.
-fn records_in(folder: &Path) -> Result<Vec<(PathBuf, DefectRecord)>, RecordError> {
+pub(super) fn records_in(folder: &Path) -> Result<Vec<(PathBuf, DefectRecord)>, RecordError> {
     let mut records = Vec::new();
     for entry in fs::read_dir(folder).map_err(RecordError::read(folder))? {
         let found = entry.map_err(RecordError::read(folder))?.path();
-        let path = found.join(STATE);
+        let path = found.join(RECORD);
         // A folder without a state is what a killed process left; its number is used again.
         let Ok(bytes) = fs::read(&path) else { continue };
         let record = serde_json::from_slice(&bytes).map_err(|error| RecordError::damaged(&path, error))?;
@@ -284,25 +262,9 @@ fn records_in(folder: &Path) -> Result<Vec<(PathBuf, DefectRecord)>, RecordError
 }
 
 fn write_state(folder: &Path, record: &DefectRecord) -> Result<(), RecordError> {
-    let path = folder.join(STATE);
+    let path = folder.join(RECORD);
     let json = serde_json::to_vec_pretty(record).map_err(|error| RecordError::damaged(&path, error))?;
     write_atomically(&path, &json)
-}
-
-fn candidate_report(record: &DefectRecord, instance: &str, runs: &SearchRuns<'_>) -> String {
-    format!(
-        "# Candidate: {target} gives no answer in {limit} s of CPU time; {reference} says {answer} in {seconds:.3} \
-         s\n\nFound by the search (individual {id}, generation {generation}), whose times are only indicative. \
-         {NOT_CONFIRMED}\n\n{instance}",
-        target = record.target,
-        reference = record.reference,
-        limit = runs.limit_seconds,
-        answer = runs.reference.answer.name(),
-        seconds = runs.reference.cpu_seconds,
-        id = record.id,
-        generation = record.generation,
-        instance = fenced("smt2", instance.trim_end()),
-    )
 }
 
 #[cfg(test)]

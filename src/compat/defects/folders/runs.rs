@@ -4,16 +4,12 @@ use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use super::super::format::DefectRecord;
 use crate::defects::oracle::performance::RunRow;
+use crate::defects::store::views::{CONFIRMATION, CONFIRMED, DefectRecord, confirmation_lines, csv_lines};
+use crate::defects::store::{SearchResult, SearchRun};
 use crate::solvers::evaluate::individual::Timed;
-use crate::support::storage::RecordError;
-use crate::support::storage::file::write_atomically;
+use crate::support::storage::{RecordError, write_atomically};
 
-/// The runs of a confirmation that was not finished, or that confirmed, one JSON object per line.
-pub(super) const CONFIRMATION: &str = "confirmation.jsonl";
-/// The script that these runs are of.
-pub(super) const CONFIRMED: &str = "confirmation.script";
 /// Rows of a table of runs that are the search's: the header, the target and the reference.
 const SEARCH_ROWS: usize = 3;
 
@@ -26,6 +22,18 @@ pub struct SearchRuns<'a> {
     pub reference: &'a Timed,
     /// The limit, CPU seconds.
     pub limit_seconds: f64,
+}
+
+impl SearchRuns<'_> {
+    pub(super) fn result(&self, record: &DefectRecord) -> SearchResult {
+        SearchResult {
+            generation: record.generation,
+            limit_seconds: self.limit_seconds,
+            target: SearchRun::of(&record.target, self.target),
+            reference: SearchRun::of(&record.reference, self.reference),
+            imported: None,
+        }
+    }
 }
 
 /// The script that a suspicion's folder has a confirmation of, as far as it came, and its runs; none if it has none. A torn
@@ -67,7 +75,7 @@ pub(super) fn with_confirmation(path: &Path, runs: &[RunRow]) -> Result<Vec<u8>,
         reader.read_byte_record(&mut row).map_err(|error| RecordError::damaged(path, error))?;
     }
     let end = usize::try_from(reader.position().byte()).unwrap_or(usize::MAX).min(table.len());
-    Ok([&table[..end], &csv_lines(runs.iter().map(RunRow::record))].concat())
+    Ok([&table[..end], csv_lines(runs.iter().map(RunRow::record)).as_bytes()].concat())
 }
 
 /// The growing list of a confirmation's runs.
@@ -80,9 +88,7 @@ pub struct RunList {
 impl RunList {
     /// A list of the `known` runs, written anew: a torn line does not stay in the way.
     pub(super) fn beginning_with(known: &[RunRow], path: PathBuf) -> Result<Self, RecordError> {
-        let lines = known.iter().filter_map(|run| serde_json::to_string(run).ok());
-        let text = lines.fold(String::new(), |text, line| text + &line + "\n");
-        write_atomically(&path, text.as_bytes())?;
+        write_atomically(&path, confirmation_lines(known).as_bytes())?;
         let file = fs::OpenOptions::new().append(true).open(&path).map_err(RecordError::write(&path))?;
         Ok(RunList { path, file })
     }
@@ -95,33 +101,4 @@ impl RunList {
         let line = serde_json::to_string(run).map_err(|error| RecordError::damaged(&self.path, error))? + "\n";
         self.file.write_all(line.as_bytes()).map_err(RecordError::write(&self.path))
     }
-}
-
-pub(super) fn search_runs(record: &DefectRecord, runs: &SearchRuns<'_>) -> Vec<u8> {
-    let row = |solver: &str, timed: &Timed| {
-        [
-            "search".to_owned(),
-            solver.to_owned(),
-            String::new(),
-            String::new(),
-            String::new(),
-            runs.limit_seconds.to_string(),
-            timed.answer.name().to_owned(),
-            timed.cpu_seconds.to_string(),
-            timed.wall_seconds.to_string(),
-            timed.peak_memory_bytes.to_string(),
-        ]
-    };
-    let mut table = csv_lines([RunRow::COLUMNS.map(str::to_owned)]);
-    table.extend(csv_lines([row(&record.target, runs.target), row(&record.reference, runs.reference)]));
-    table
-}
-
-fn csv_lines<const N: usize>(rows: impl IntoIterator<Item = [String; N]>) -> Vec<u8> {
-    let mut writer = csv::Writer::from_writer(Vec::new());
-    for row in rows {
-        // Writing into memory cannot fail, and all rows have the same length.
-        drop(writer.write_record(&row));
-    }
-    crate::support::spreadsheet::without_formulas(&writer.into_inner().unwrap_or_default())
 }

@@ -1,4 +1,4 @@
-//! `defect.json` in a defect's folder: where the suspicion stands.
+//! `defect.json` in the folder of a run's candidate or defect.
 
 use serde::{Deserialize, Serialize};
 

@@ -3,139 +3,22 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use super::event::{
-    Dismissal, Event, Explained, Fact, Form, Found, Judgement, LearnedPattern, Reduced, Setting, Stored,
-};
+use super::entry::Entry;
+use super::event::{Event, Fact, Found, Setting};
 use super::grouping::{Cause, Grouping};
 use super::signature::{Operators, Signature};
-use crate::defects::explain::Location;
-use crate::defects::known::{self, Pattern};
-use crate::defects::oracle::performance::RunRow;
-use crate::defects::reduce::size::Size;
-use crate::defects::triage::cause::Culprit;
-use crate::defects::triage::cluster::shape;
+use crate::defects::known::Pattern;
 use crate::defects::triage::expenses::{Expense, Purpose};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
 use crate::support::storage::{RecordError, json_lines, names};
 
 /// The search avoids the operators of a defect that it has met so often, and of a cause without a good witness after three times that.
 const OFTEN: usize = 4;
 
-/// All that is known of one candidate.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Entry {
-    pub(crate) found: Found,
-    pub(crate) dismissed: Option<Dismissal>,
-    pub(crate) narrowed: Option<Box<Form>>,
-    pub(crate) reduced: Option<Box<Reduced>>,
-    pub(crate) is_generalised: bool,
-    pub(crate) pattern: Option<(LearnedPattern, Pattern)>,
-    pub(crate) ran: Option<Box<(Stored, Vec<RunRow>)>>,
-    pub(crate) judged: Option<Box<Judgement>>,
-    /// Whether it was reduced further after it was judged.
-    pub(crate) is_judgement_old: bool,
-    pub(crate) number: Option<u32>,
-    pub(crate) location: Option<Box<Location>>,
-    pub(crate) explained: Option<Box<Explained>>,
-    pub(crate) culprit: Option<Culprit>,
-    /// Of its smallest form.
-    pub(super) tokens: u64,
-    pub(super) shape: u128,
-}
-
-impl Entry {
-    fn form(&self) -> Option<&Form> {
-        self.reduced.as_ref().map(|reduced| &reduced.form).or(self.narrowed.as_deref())
-    }
-
-    /// Its smallest form.
-    pub(crate) fn script(&self) -> &Script {
-        self.form().map_or(&self.found.script.0, |form| &form.script.0)
-    }
-
-    /// The script that its report shows.
-    pub(crate) fn reported(&self) -> &Script {
-        self.judged.as_ref().map_or_else(|| self.script(), |judged| &judged.script.0)
-    }
-
-    /// The script of its file among the witnesses of a defect.
-    pub(crate) fn witness(&self) -> &Script {
-        if self.reduced.is_some() { self.reported() } else { &self.found.script.0 }
-    }
-
-    pub(crate) fn signature(&self) -> Option<&Signature> {
-        self.form()?.signature.as_ref()
-    }
-
-    /// Whether it can start a cause. A script from `--known` is not reported, so it needs no reduction.
-    pub(super) fn is_witness(&self) -> bool {
-        self.reduced.is_some() || (self.found.is_known && self.narrowed.is_some())
-    }
-
-    pub(super) fn gives_up(&self) -> bool {
-        self.signature().is_some_and(|signature| signature.gives_up)
-    }
-
-    /// Whether no step has touched it.
-    pub(super) fn is_new(&self) -> bool {
-        self.form().is_none() && self.dismissed.is_none()
-    }
-
-    pub(super) fn is_sufficient(&self) -> bool {
-        self.signature().is_some_and(|signature| signature.sufficient)
-    }
-
-    pub(crate) fn is_confirmed(&self) -> bool {
-        self.judged.as_ref().is_some_and(|judged| judged.refusal().is_none())
-    }
-
-    /// Whether it is no defect, or this program failed on it.
-    pub(super) fn is_refuted(&self) -> bool {
-        self.dismissed.is_some() || self.judged.as_ref().is_some_and(|judged| judged.refutes())
-    }
-
-    fn take(&mut self, fact: Fact) {
-        let is_form = matches!(fact, Fact::Narrowed(_) | Fact::Reduced(_));
-        match fact {
-            Fact::Dismissed(why) => self.dismissed = Some(why),
-            Fact::Narrowed(form) => self.narrowed = Some(form),
-            Fact::Reduced(reduced) => {
-                let size = |script| Size::of(script, Dialect::SmtLib26);
-                self.is_judgement_old |= self.judged.is_some() && size(&reduced.form.script.0) < size(self.script());
-                self.reduced = Some(reduced);
-            }
-            Fact::Generalised(learned) => {
-                let read =
-                    |learned: LearnedPattern| Some((learned.clone(), known::read(&learned.text, "").ok()?.pop()?));
-                (self.is_generalised, self.pattern) = (true, learned.and_then(read));
-            }
-            Fact::Ran(runs) => self.ran = Some(runs),
-            Fact::Judged(judged) => {
-                if judged.script.0.compacted() != self.reported().compacted() {
-                    (self.location, self.explained) = (None, None);
-                }
-                (self.judged, self.ran, self.is_judgement_old) = (Some(judged), None, false);
-            }
-            Fact::Bisected(culprit) => self.culprit = Some(culprit),
-            Fact::Numbered(number) => self.number = Some(number),
-            Fact::Located(location) => self.location = Some(location),
-            Fact::Explained(explained) => self.explained = Some(explained),
-        }
-        let signature = self.reduced.as_mut().and_then(|reduced| reduced.form.signature.as_mut());
-        if let (Some(signature), Some((learned, _))) = (signature, &self.pattern) {
-            signature.restrict_to(&learned.text);
-        }
-        if is_form {
-            (self.tokens, self.shape) = (self.script().tokens(), shape(self.script()));
-        }
-    }
-}
-
 /// The candidates of one run or triage, and their causes.
 #[derive(Clone, Debug)]
 pub(crate) struct Store {
-    path: PathBuf,
+    /// The folder of the run or triage.
+    pub(super) root: PathBuf,
     setting: Setting,
     pub(super) entries: Vec<Entry>,
     spent: Vec<Expense>,
@@ -149,16 +32,32 @@ pub(crate) struct Store {
     pub(super) done: BTreeSet<(super::Step, usize)>,
     /// CPU seconds of narrowing since the last reduction.
     pub(super) narrowing: f64,
-    /// The individuals that have been taken in from a run's folders.
+    /// The entries before this position have their final ids.
+    pub(super) fixed_entries: usize,
+    /// The highest number that a folder has had.
+    pub(super) last_folder: u32,
+    /// The individuals of a run that it has.
     pub(super) individuals: BTreeSet<(u32, String)>,
 }
 
 impl Store {
     /// An empty store. When it is first saved, it replaces the one in `folder`.
     pub(crate) fn new(folder: &Path, setting: Setting) -> Self {
-        let (entries, spent, grouping, saved, changed, done, individuals) = Default::default();
-        let (path, unsaved) = (folder.join(names::STORE), vec![Event::Setting(Box::new(setting.clone()))]);
-        Store { path, setting, entries, spent, grouping, saved, unsaved, changed, done, narrowing: 0.0, individuals }
+        Store {
+            root: folder.to_owned(),
+            unsaved: vec![Event::Setting(Box::new(setting.clone()))],
+            setting,
+            entries: Vec::new(),
+            spent: Vec::new(),
+            grouping: Grouping::default(),
+            saved: 0,
+            changed: Vec::new(),
+            done: BTreeSet::new(),
+            narrowing: 0.0,
+            fixed_entries: 0,
+            last_folder: 0,
+            individuals: BTreeSet::new(),
+        }
     }
 
     /// The store in a folder, if it has one. Nothing is written, so another process may work there.
@@ -185,21 +84,27 @@ impl Store {
             }
             store.apply(event);
         }
+        store.name_by_folders();
         store.group();
         Ok(Some(store))
     }
 
     fn apply(&mut self, event: Event) {
+        let fixes_ids = matches!(event, Event::Found(_) | Event::Fact(..) | Event::Spent(_));
         match event {
             Event::Saved => {}
             Event::Setting(setting) => self.setting = *setting,
+            Event::Candidate(number, candidate) => self.insert_candidate(number, *candidate),
             Event::Found(found) => {
                 self.individuals.extend(found.individual.clone());
-                self.entries.push(Entry { tokens: found.script.0.tokens(), found: *found, ..Entry::default() });
+                self.entries.push(Entry::of(*found));
             }
             Event::Fact(id, fact) => {
-                self.changed
-                    .extend((!matches!(fact, Fact::Ran(_) | Fact::Located(_) | Fact::Explained(_))).then_some(id));
+                match fact {
+                    Fact::Folder(Some(folder)) => self.last_folder = self.last_folder.max(folder.number()),
+                    Fact::Folder(None) | Fact::Searched(_) | Fact::Ran(_) | Fact::Located(_) | Fact::Explained(_) => {}
+                    _ => self.changed.push(id),
+                }
                 self.entries[id].take(fact);
             }
             Event::Spent(expense) => match self.spent.iter_mut().find(|each| each.purpose == expense.purpose) {
@@ -211,9 +116,12 @@ impl Store {
                 None => self.spent.push(expense),
             },
         }
+        if fixes_ids {
+            self.fixed_entries = self.entries.len();
+        }
     }
 
-    pub(super) fn append(&mut self, event: Event) {
+    pub(crate) fn append(&mut self, event: Event) {
         self.unsaved.push(event.clone());
         self.apply(event);
     }
@@ -247,7 +155,7 @@ impl Store {
         }
     }
 
-    pub(super) fn last_number(&self) -> u32 {
+    pub(crate) fn last_number(&self) -> u32 {
         self.entries.iter().filter_map(|entry| entry.number).max().unwrap_or(0)
     }
 
@@ -255,7 +163,7 @@ impl Store {
     pub(crate) fn save(&mut self) -> Result<(), RecordError> {
         self.group();
         if !self.unsaved.is_empty() {
-            self.saved = json_lines::append(&self.path, self.saved, &self.unsaved)?;
+            self.saved = json_lines::append(&self.root.join(names::STORE), self.saved, &self.unsaved)?;
             self.unsaved.clear();
         }
         Ok(())

@@ -1,25 +1,24 @@
-//! Runs and triages that have no store: what their folders and `triage.json` say becomes facts.
+//! Runs and triages of older formats: what their folders and `triage.json` say becomes facts of a store.
 
+use std::collections::BTreeMap;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::add_folder;
+use super::folders::{read_confirmation, records_in};
 use crate::defects::oracle::performance::{Confirmed, Verdict};
 use crate::defects::reduce::property::Spent;
 use crate::defects::reduce::size::Size;
-use crate::defects::store::entries::Store;
-use crate::defects::store::event::{
-    Dismissal, Event, Explained, Fact, Form, Judgement, LearnedPattern, Reduced, Setting, Stored,
+use crate::defects::store::views::{CLUSTERS, DefectRecord, DefectState, INSTANCE, JSON, REPORT, RUNS};
+use crate::defects::store::{
+    Dismissal, Event, Explained, Fact, Folder, Form, Found, Imported, Judgement, LearnedPattern, Reduced, SearchResult,
+    SearchRun, Setting, Signature, Store, Stored,
 };
-use crate::defects::store::signature::Signature;
-use crate::defects::store::views::{CLUSTERS, JSON, REPORT};
 use crate::defects::triage::expenses::{Expense, Purpose};
 use crate::defects::triage::report::{Defect, Member};
-use crate::fuzzing::record::format::DefectState;
-use crate::fuzzing::record::{DefectStore, read_confirmation, read_lessons};
+use crate::fuzzing::record::read_lessons;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
 use crate::support::storage::{RecordError, names, read_json};
@@ -28,21 +27,112 @@ fn script(store: &Store, text: &str) -> Option<Script> {
     parse(text, "", &ParseOptions { dialect: Some(store.setting().dialect) }).ok()
 }
 
-/// The store of a run that has none. Its confirmed defects keep their numbers.
-pub(super) fn of_run(root: &Path, setting: &Setting) -> Result<Store, RecordError> {
+/// The store of a run with every candidate in its folders. Formats 1 to 3 have `stored` nothing, and format 4 only the
+/// candidates that were examined. Each keeps the number of its folder.
+pub(crate) fn from_folders(root: &Path, stored: Option<Store>, setting: &Setting) -> Result<Store, RecordError> {
+    let mut folders = Vec::new();
+    for home in [names::CANDIDATES, names::DEFECTS].map(|name| root.join(name)).iter().filter(|home| home.is_dir()) {
+        folders.extend(records_in(home)?);
+    }
+    folders.sort_by_key(|(_, record)| (record.number, record.state != DefectState::Confirmed));
+    folders.dedup_by_key(|(_, record)| record.number);
+    let mut store = stored.map_or_else(|| examined(root, &folders, setting), Ok)?;
+    let filed = store.folders();
+    folders.retain(|(_, record)| !filed.contains_key(&folder_of(record)));
+    folders.sort_by_key(|(_, record)| (record.id, record.state != DefectState::Confirmed));
+    let wholes = store.entries().iter().enumerate().filter(|(_, entry)| entry.found.part_of.is_none());
+    let mut ids: BTreeMap<_, _> = wholes.filter_map(|(id, it)| Some((it.found.individual.clone()?, id))).collect();
+    for (path, record) in &folders {
+        let individual = (record.id, record.class.clone());
+        let Some(&whole) = ids.get(&individual) else {
+            ids.insert(individual, add_folder(&mut store, path, record)?);
+            continue;
+        };
+        if store.entries()[whole].search.is_none() {
+            store.note(whole, Fact::Searched(Box::new(search_in(path, record))));
+        }
+        // A script with two causes has two folders, and each shows a part of it.
+        let defect = store.defects().find(|it| it.number == Some(record.number) && store.whole(it.best) == whole);
+        let id = defect.filter(|_| record.state == DefectState::Confirmed).map_or(whole, |cause| cause.best);
+        if store.entries()[id].folder.is_none() {
+            store.note(id, Fact::Folder(Some(folder_of(record))));
+        }
+    }
+    store.name_by_folders();
+    store.group();
+    Ok(store)
+}
+
+fn folder_of(record: &DefectRecord) -> Folder {
+    if record.state == DefectState::Confirmed {
+        Folder::Defect(record.number)
+    } else {
+        Folder::Candidate(record.number)
+    }
+}
+
+fn add_folder(store: &mut Store, folder: &Path, record: &DefectRecord) -> Result<usize, RecordError> {
+    let file = folder.join(INSTANCE);
+    let (text, path) = (fs::read_to_string(&file).map_err(RecordError::read(&file))?, file.display().to_string());
+    let script = parse(&text, &path, &ParseOptions { dialect: Some(store.setting().dialect) });
+    let unreadable = script.as_ref().err().map(|error| Dismissal::Unfit(error.to_string()));
+    let (name, individual) = (folder_of(record).name(), Some((record.id, record.class.clone())));
+    let id = store.add(Found {
+        name,
+        path,
+        text,
+        script: Stored(script.unwrap_or_default()),
+        individual,
+        ..Found::default()
+    });
+    store.note(id, Fact::Searched(Box::new(search_in(folder, record))));
+    store.note(id, Fact::Folder(Some(folder_of(record))));
+    if let Some(why) = unreadable {
+        store.note(id, Fact::Dismissed(why));
+    }
+    Ok(id)
+}
+
+/// What a folder's `runs.csv` and record say. No step needs the table, so a damaged one only leaves cells empty.
+fn search_in(folder: &Path, record: &DefectRecord) -> SearchResult {
+    let table = csv::ReaderBuilder::new().flexible(true).from_path(folder.join(RUNS));
+    let mut rows = table.into_iter().flat_map(csv::Reader::into_deserialize::<[String; 10]>).map_while(Result::ok);
+    let (target, reference) = (rows.next().unwrap_or_default(), rows.next().unwrap_or_default());
+    let run = |solver: &str, cpu_seconds: f64, row: &[String; 10]| {
+        let [.., answer, _, wall, memory] = row;
+        let (wall_seconds, peak_memory_bytes) = (number(wall), memory.parse().unwrap_or_default());
+        SearchRun { solver: solver.to_owned(), answer: answer.clone(), cpu_seconds, wall_seconds, peak_memory_bytes }
+    };
+    let [.., limit, _, _, _, _] = &target;
+    SearchResult {
+        generation: record.generation,
+        limit_seconds: number(limit),
+        target: run(&record.target, record.target_seconds, &target),
+        reference: run(&record.reference, record.reference_seconds, &reference),
+        imported: Some(Imported { state: record.state, reason: record.reason.clone(), runs: rows.collect() }),
+    }
+}
+
+/// JSON has only finite numbers.
+fn number(cell: &str) -> f64 {
+    cell.parse().ok().filter(|number: &f64| number.is_finite()).unwrap_or_default()
+}
+
+/// What a run without a store has found out of its candidates. Its confirmed defects keep their numbers.
+fn examined(root: &Path, folders: &[(PathBuf, DefectRecord)], setting: &Setting) -> Result<Store, RecordError> {
     let mut store = Store::new(root, Setting { builds: None, ..setting.clone() });
-    let (folders, lessons) = (DefectStore::read(root)?, read_lessons(root)?);
+    let lessons = read_lessons(root)?;
     let was_triaged = root.join(names::TRIAGE).join(JSON).is_file();
-    for record in folders.all() {
+    for (folder, record) in folders {
         let lesson = lessons.iter().rfind(|lesson| lesson.id == record.id && lesson.core.is_some());
         if record.reason.is_empty() && lesson.is_none() && !was_triaged {
             continue;
         }
-        let (id, folder) = (add_folder(&mut store, &folders, record)?, folders.path(record.number));
+        let id = add_folder(&mut store, folder, record)?;
         let read = |name: &str| fs::read_to_string(folder.join(name)).ok();
         let reported = read(names::REDUCED).and_then(|text| script(&store, &text));
         let core = lesson.and_then(|lesson| script(&store, lesson.core.as_ref()?)).or(reported.clone());
-        let found = store.entries[id].found.script.0.clone();
+        let found = store.entries()[id].found.script.0.clone();
         let is_confirmed = record.state == DefectState::Confirmed;
         if record.state == DefectState::Refuted {
             store.note(id, Fact::Dismissed(Dismissal::Unfit(record.reason.clone())));
@@ -63,7 +153,7 @@ pub(super) fn of_run(root: &Path, setting: &Setting) -> Result<Store, RecordErro
             store.note(id, Fact::Numbered(record.number));
         }
         if let Some((ran, runs)) =
-            read_confirmation(&folder)?.and_then(|(text, runs)| Some((script(&store, &text)?, runs)))
+            read_confirmation(folder)?.and_then(|(text, runs)| Some((script(&store, &text)?, runs)))
         {
             store.note(id, Fact::Ran(Box::new((Stored(ran), runs))));
         }
@@ -134,7 +224,7 @@ pub(crate) fn from_list(store: &mut Store, folder: &Path) {
 /// Notes the form that a member had, and returns our candidate that it is.
 fn from_member(store: &mut Store, member: &Member, reported: &Script, is_first: bool) -> Option<usize> {
     let dialect = store.setting().dialect;
-    let id = store.entries.iter().position(|it| {
+    let id = store.entries().iter().position(|it| {
         it.found.name == member.name && it.dismissed.is_none() && Size::of(&it.found.script.0, dialect) == member.found
     })?;
     let reduced =
@@ -142,7 +232,7 @@ fn from_member(store: &mut Store, member: &Member, reported: &Script, is_first: 
     let fact = match reduced {
         Some(script) => Fact::Reduced(Box::new(Reduced { unfinished: member.unfinished, ..Reduced::imported(script) })),
         None => Fact::Narrowed(Box::new(Form {
-            script: store.entries[id].found.script.clone(),
+            script: store.entries()[id].found.script.clone(),
             signature: Some(Signature::of(reported)),
         })),
     };

@@ -1,0 +1,167 @@
+//! The candidates of a run, and the numbers of their folders. Candidates and defects share one range of numbers, and the
+//! defects have the lowest.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+use serde::{Deserialize, Serialize};
+
+use super::entry::Entry;
+use super::event::{Event, Fact, Found, Stored};
+use super::state::Store;
+use super::views::{DefectState, INSTANCE};
+use crate::solvers::evaluate::individual::Timed;
+use crate::support::storage::names;
+
+/// A slow script, as the search hands it over.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Candidate {
+    /// The individual and its structural class. After damage to a run's log, the number alone may be another script's.
+    pub(crate) individual: (u32, String),
+    pub(crate) script: Stored,
+    /// The script as the target reads it.
+    pub(crate) text: String,
+    pub(crate) search: SearchResult,
+}
+
+/// What the search measured of a candidate.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct SearchResult {
+    pub(crate) generation: u32,
+    pub(crate) limit_seconds: f64,
+    pub(crate) target: SearchRun,
+    pub(crate) reference: SearchRun,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) imported: Option<Imported>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct SearchRun {
+    pub(crate) solver: String,
+    pub(crate) answer: String,
+    pub(crate) cpu_seconds: f64,
+    pub(crate) wall_seconds: f64,
+    pub(crate) peak_memory_bytes: u64,
+}
+
+impl SearchRun {
+    pub(crate) fn of(solver: &str, timed: &Timed) -> Self {
+        let Timed { cpu_seconds, wall_seconds, peak_memory_bytes, .. } = *timed;
+        let (solver, answer) = (solver.to_owned(), timed.answer.name().to_owned());
+        SearchRun { solver, answer, cpu_seconds, wall_seconds, peak_memory_bytes }
+    }
+}
+
+/// What an imported folder said of its candidate. It is shown until the store knows better.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Imported {
+    pub(crate) state: DefectState,
+    pub(crate) reason: String,
+    /// The rows of its confirmation in `runs.csv`.
+    pub(crate) runs: Vec<[String; 10]>,
+}
+
+/// A numbered folder of a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Folder {
+    Candidate(u32),
+    Defect(u32),
+}
+
+impl Folder {
+    pub(crate) fn number(self) -> u32 {
+        let (Folder::Candidate(number) | Folder::Defect(number)) = self;
+        number
+    }
+
+    pub(crate) fn name(self) -> String {
+        format!("{:03}", self.number())
+    }
+
+    pub(crate) fn path(self, root: &Path) -> PathBuf {
+        root.join(if matches!(self, Folder::Defect(_)) { names::DEFECTS } else { names::CANDIDATES }).join(self.name())
+    }
+
+    fn give_name(self, found: &mut Found, root: &Path) {
+        (found.name, found.path) = (self.name(), self.path(root).join(INSTANCE).display().to_string());
+    }
+}
+
+impl Store {
+    /// Adds a candidate of the search and returns its entry; `None` if the store has it already.
+    pub(crate) fn add_candidate(&mut self, candidate: Candidate) -> Option<usize> {
+        if self.individuals.contains(&candidate.individual) {
+            return None;
+        }
+        let folder = Folder::Candidate(self.last_folder + 1);
+        self.append(Event::Candidate(folder.number(), Box::new(candidate)));
+        self.entries.iter().rposition(|entry| entry.folder == Some(folder))
+    }
+
+    /// Evaluations end in any order, so the candidates that arrive between two steps are sorted by individual. The order of
+    /// the entries breaks ties, and must not depend on the number of jobs.
+    pub(super) fn insert_candidate(&mut self, number: u32, candidate: Candidate) {
+        let Candidate { individual, script, text, search } = candidate;
+        self.individuals.insert(individual.clone());
+        let mut found = Found { text, script, individual: Some(individual), ..Found::default() };
+        let folder = Folder::Candidate(number);
+        folder.give_name(&mut found, &self.root);
+        self.last_folder = self.last_folder.max(number);
+        let arrived = &self.entries[self.fixed_entries..];
+        let id = self.fixed_entries + arrived.partition_point(|it| it.found.individual < found.individual);
+        self.entries.insert(id, Entry { search: Some(Box::new(search)), folder: Some(folder), ..Entry::of(found) });
+    }
+
+    /// Whether it has a candidate of a search.
+    pub(crate) fn has_candidates(&self) -> bool {
+        self.last_folder > 0
+    }
+
+    /// The entry of which this one is a part, or else itself.
+    pub(crate) fn whole(&self, id: usize) -> usize {
+        self.entries[id].found.part_of.unwrap_or(id)
+    }
+
+    /// The folders of the run, each with the entry that it shows.
+    pub(crate) fn folders(&self) -> BTreeMap<Folder, usize> {
+        self.entries.iter().enumerate().filter_map(|(id, entry)| Some((entry.folder?, id))).collect()
+    }
+
+    /// Gives the best witness of each defect the folder with the defect's number. A candidate that had this number gets a new one.
+    pub(super) fn assign_defect_folders(&mut self) {
+        self.group();
+        let of_run = self.defects().filter(|cause| self.entries[self.whole(cause.best)].search.is_some());
+        let defects: BTreeMap<usize, u32> = of_run.filter_map(|cause| Some((cause.best, cause.number?))).collect();
+        let shown: BTreeSet<usize> = defects.keys().map(|&id| self.whole(id)).collect();
+        let taken: BTreeSet<u32> = defects.values().copied().collect();
+        let mut last = self.last_folder.max(self.last_number());
+        for id in 0..self.entries.len() {
+            let entry = &self.entries[id];
+            let folder = match (defects.get(&id), entry.folder.map(Folder::number)) {
+                (Some(&number), _) => Some(Folder::Defect(number)),
+                _ if entry.search.is_none() || shown.contains(&id) => None,
+                (None, Some(number)) if !taken.contains(&number) => Some(Folder::Candidate(number)),
+                (None, _) => {
+                    last += 1;
+                    Some(Folder::Candidate(last))
+                }
+            };
+            if folder != entry.folder {
+                self.note(id, Fact::Folder(folder));
+            }
+        }
+        self.name_by_folders();
+    }
+
+    /// Lets each entry be called as its folder. One without a folder is called as another part of its script.
+    pub(crate) fn name_by_folders(&mut self) {
+        let of_script: BTreeMap<usize, Folder> =
+            (0..self.entries.len()).rev().filter_map(|id| Some((self.whole(id), self.entries[id].folder?))).collect();
+        for (id, entry) in self.entries.iter_mut().enumerate() {
+            if let Some(folder) = entry.folder.or_else(|| of_script.get(&entry.found.part_of.unwrap_or(id)).copied()) {
+                folder.give_name(&mut entry.found, &self.root);
+            }
+        }
+    }
+}

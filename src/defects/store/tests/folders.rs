@@ -1,0 +1,104 @@
+//! The folders of a run follow its store.
+
+use super::*;
+use crate::defects::store::views::{DefectState, RunFolders, Tally};
+use crate::fuzzing::record::read_defects;
+use crate::solvers::evaluate::individual::Timed;
+
+fn candidate(store: &Store, individual: u32, atom: &str) -> Candidate {
+    let [target, reference] = ["slow", "quick"].map(|name| SearchRun::of(name, &Timed::skipped()));
+    let search = SearchResult { generation: 0, limit_seconds: 1.0, target, reference, imported: None };
+    let text = store.setting().text(&script(atom));
+    Candidate { individual: (individual, String::new()), script: Stored(script(atom)), text, search }
+}
+
+/// A run whose evaluations of these individuals ended in this order.
+fn run(root: &Path, found: &[(u32, &str)]) -> (Store, RunFolders) {
+    let (mut store, mut folders) = (empty(root), RunFolders::new(root));
+    for &(individual, atom) in found {
+        let candidate = candidate(&store, individual, atom);
+        folders.add(&mut store, candidate).expect("writable");
+    }
+    (store, folders)
+}
+
+/// A run whose third candidate has two causes.
+fn with_two_defects(root: &Path) -> (Store, RunFolders) {
+    let (mut store, mut folders) = run(root, &[(10, PRODUCT), (11, ATOMS[5]), (12, BOTH)]);
+    let part = store.add(Found { part_of: Some(2), ..store.entries[2].found.clone() });
+    for (id, atom) in [(2, AT), (part, NUMBER)] {
+        store.note(id, Fact::Reduced(Box::new(Reduced::imported(script(atom)))));
+        confirm(&mut store, id);
+    }
+    folders.update(&mut store).expect("writable");
+    (store, folders)
+}
+
+/// The number and individual of each folder, and whether it is a defect's.
+fn listed(root: &Path) -> Vec<(u32, u32, bool)> {
+    let records = read_defects(root).expect("readable").into_iter().map(|it| it.record);
+    records.map(|it| (it.number, it.id, it.state == DefectState::Confirmed)).collect()
+}
+
+fn reopened(root: &Path) -> Store {
+    import::of_run(root, empty(root).setting()).expect("readable")
+}
+
+const TWO_DEFECTS: [(u32, u32, bool); 4] = [(1, 12, true), (2, 12, true), (4, 10, false), (5, 11, false)];
+
+#[test]
+fn defects_get_the_lowest_numbers_of_a_run_and_no_candidate_is_lost() {
+    let root = tempfile::tempdir().expect("a folder");
+    let (store, folders) = with_two_defects(root.path());
+    assert_eq!(listed(root.path()), TWO_DEFECTS);
+    assert_eq!(folders.tally(), Some(Tally { defects: 2, candidates: 2, ..Tally::default() }));
+    assert!(fs::read_to_string(root.path().join("defects/002/reduced.smt2")).expect("a script").contains(NUMBER));
+    assert_eq!(List::of(&reopened(root.path()), None).json(), List::of(&store, None).json());
+}
+
+#[test]
+fn the_entries_do_not_depend_on_the_order_in_which_evaluations_end() {
+    let root = tempfile::tempdir().expect("a folder");
+    let (store, _) = run(root.path(), &[(7, AT), (3, NUMBER), (7, AT), (5, PRODUCT)]);
+    assert_eq!(listed(root.path()), [(1, 7, false), (2, 3, false), (3, 5, false)]);
+    for store in [store, reopened(root.path())] {
+        let names: Vec<&str> = store.entries().iter().map(|it| it.found.name.as_str()).collect();
+        assert_eq!(names, ["002", "003", "001"]);
+    }
+}
+
+#[test]
+fn folders_are_only_output() {
+    let root = tempfile::tempdir().expect("a folder");
+    let root = root.path();
+    with_two_defects(root);
+    let whole = read_defects(root).expect("readable");
+    fs::remove_dir_all(root.join("defects")).expect("removable");
+    fs::rename(root.join("candidates/004"), root.join("candidates/003")).expect("movable");
+    fs::write(root.join("candidates/005/defect.json"), "{").expect("writable");
+    fs::create_dir(root.join("candidates/900")).expect("writable");
+    RunFolders::new(root).update_candidates(&mut reopened(root)).expect("writable");
+    assert_eq!(read_defects(root).expect("readable"), whole);
+    assert!(root.join("candidates/900").is_dir(), "a user's folder stays");
+}
+
+#[test]
+fn a_run_that_has_lost_its_store_keeps_its_folders() {
+    let root = tempfile::tempdir().expect("a folder");
+    with_two_defects(root.path());
+    fs::remove_file(root.path().join("defects.jsonl")).expect("removable");
+    RunFolders::new(root.path()).update(&mut reopened(root.path())).expect("writable");
+    assert_eq!(listed(root.path()), TWO_DEFECTS);
+}
+
+#[test]
+fn a_candidate_says_what_became_of_it() {
+    let root = tempfile::tempdir().expect("a folder");
+    let (mut store, mut folders) = run(root.path(), &[(1, AT)]);
+    let report = || fs::read_to_string(root.path().join("candidates/001/report.md")).expect("a report");
+    assert!(report().contains("Not confirmed yet."), "{}", report());
+    store.note(0, Fact::Dismissed(Dismissal::Answered));
+    folders.update_candidates(&mut store).expect("writable");
+    assert!(report().contains("Not confirmed: not slow at the whole limit."), "{}", report());
+    assert_eq!(folders.tally(), Some(Tally { refuted: 1, ..Tally::default() }));
+}

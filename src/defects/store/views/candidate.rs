@@ -1,0 +1,136 @@
+//! The files that say what the search measured of a script, and what became of it.
+
+use std::collections::BTreeMap;
+
+use super::list::why_dropped;
+use super::{CONFIRMATION, CONFIRMED, DefectRecord, DefectState, HAS_CAUSE, INSTANCE, REPORT, RUNS};
+use crate::defects::oracle::performance::RunRow;
+use crate::defects::store::{Dismissal, Entry, Folder, SearchResult, SearchRun, Store};
+use crate::support::markdown::{fenced, plain};
+use crate::support::spreadsheet::without_formulas;
+
+/// A script of a run, as one of its folders shows it.
+pub(super) struct Shown<'a> {
+    entry: &'a Entry,
+    search: &'a SearchResult,
+    pub(super) record: DefectRecord,
+}
+
+impl<'a> Shown<'a> {
+    /// `None` if no search found the entry's script.
+    pub(super) fn of(store: &'a Store, id: usize, folder: Folder) -> Option<Self> {
+        let (entry, search) = (&store.entries[id], store.entries[store.whole(id)].search.as_deref()?);
+        let (state, reason) = match folder {
+            Folder::Defect(_) => (DefectState::Confirmed, "confirmed".to_owned()),
+            Folder::Candidate(_) => standing(store, id, search),
+        };
+        let (individual, class) = entry.found.individual.clone()?;
+        let record = DefectRecord {
+            number: folder.number(),
+            id: individual,
+            generation: search.generation,
+            state,
+            reason,
+            class,
+            target_seconds: search.target.cpu_seconds,
+            reference_seconds: search.reference.cpu_seconds,
+            target: search.target.solver.clone(),
+            reference: search.reference.solver.clone(),
+        };
+        Some(Shown { entry, search, record })
+    }
+
+    pub(super) fn candidate_files(&self) -> BTreeMap<String, String> {
+        let text = &self.entry.found.text;
+        let report = candidate_report(&self.record, self.search, text);
+        [(INSTANCE, text.clone()), (RUNS, self.table()), (REPORT, report)]
+            .map(|(name, text)| (name.into(), text))
+            .into()
+    }
+
+    /// What the folder of a run's defect has beyond that of a triage's. `script` is the one that was confirmed.
+    pub(super) fn defect_files(&self, script: String) -> BTreeMap<String, String> {
+        let mut files = BTreeMap::from([(RUNS.to_owned(), self.table())]);
+        if let runs @ [_, ..] = self.confirmation() {
+            files.extend([(CONFIRMED.to_owned(), script), (CONFIRMATION.to_owned(), confirmation_lines(runs))]);
+        }
+        files
+    }
+
+    fn confirmation(&self) -> &[RunRow] {
+        let judged = self.entry.judged.as_ref();
+        judged.and_then(|it| it.refusal().map(|it| &it.runs).or(it.evidence().map(|it| &it.runs))).map_or(&[], |it| it)
+    }
+
+    fn table(&self) -> String {
+        match (self.confirmation(), &self.search.imported) {
+            ([], Some(imported)) => runs_table(self.search, imported.runs.iter().cloned()),
+            (runs, _) => runs_table(self.search, runs.iter().map(RunRow::record)),
+        }
+    }
+}
+
+/// The state of a candidate that has no folder in `defects/`, and the reason. The reason is empty until that is settled.
+fn standing(store: &Store, id: usize, search: &SearchResult) -> (DefectState, String) {
+    let defect = store.grouping.cause_of(id).filter(|it| it.known.is_none() && store.entries[it.best].is_confirmed());
+    if let Some(number) = defect.and_then(|cause| cause.number) {
+        return (DefectState::Candidate, format!("{HAS_CAUSE} {number:03}"));
+    }
+    let (entry, reason) = (&store.entries[id], why_dropped(store, id).map(|why| why.to_string()));
+    let imported = search.imported.as_ref().filter(|it| it.state != DefectState::Confirmed);
+    if let Some(imported) = imported.filter(|it| reason.as_ref().is_none_or(|reason| *reason == it.reason)) {
+        return (imported.state, imported.reason.clone());
+    }
+    let is_refuted =
+        entry.dismissed == Some(Dismissal::Answered) || entry.judged.as_ref().is_some_and(|it| it.refutes());
+    (if is_refuted { DefectState::Refuted } else { DefectState::Candidate }, reason.unwrap_or_default())
+}
+
+/// `report.md` of a candidate.
+pub(crate) fn candidate_report(record: &DefectRecord, search: &SearchResult, instance: &str) -> String {
+    let DefectRecord { target, reference, id, generation, reason, .. } = record;
+    format!(
+        "# Candidate: {target} gives no answer in {limit} s of CPU time; {reference} says {answer} in {seconds:.3} \
+         s\n\nFound by the search (individual {id}, generation {generation}), whose times are only indicative. \
+         Not confirmed{why}.\n\n{instance}",
+        limit = search.limit_seconds,
+        answer = search.reference.answer,
+        seconds = search.reference.cpu_seconds,
+        why = if reason.is_empty() { " yet".to_owned() } else { format!(": {}", plain(reason)) },
+        instance = fenced("smt2", instance.trim_end()),
+    )
+}
+
+/// `runs.csv`: the two runs of the search, then those of a confirmation.
+pub(crate) fn runs_table(search: &SearchResult, confirmation: impl Iterator<Item = [String; 10]>) -> String {
+    let row = |run: &SearchRun| {
+        [
+            "search".to_owned(),
+            run.solver.clone(),
+            String::new(),
+            String::new(),
+            String::new(),
+            search.limit_seconds.to_string(),
+            run.answer.clone(),
+            run.cpu_seconds.to_string(),
+            run.wall_seconds.to_string(),
+            run.peak_memory_bytes.to_string(),
+        ]
+    };
+    let first = [RunRow::COLUMNS.map(str::to_owned), row(&search.target), row(&search.reference)];
+    csv_lines(first.into_iter().chain(confirmation))
+}
+
+pub(crate) fn csv_lines(rows: impl Iterator<Item = [String; 10]>) -> String {
+    let mut writer = csv::Writer::from_writer(Vec::new());
+    for row in rows {
+        // Writing into memory cannot fail, and all rows have the same length.
+        drop(writer.write_record(&row));
+    }
+    String::from_utf8_lossy(&without_formulas(&writer.into_inner().unwrap_or_default())).into_owned()
+}
+
+/// `confirmation.jsonl`.
+pub(crate) fn confirmation_lines(runs: &[RunRow]) -> String {
+    runs.iter().filter_map(|run| serde_json::to_string(run).ok()).fold(String::new(), |text, line| text + &line + "\n")
+}
