@@ -2,7 +2,7 @@
 
 pub(crate) mod console; // progress on a terminal
 pub(crate) mod exit; // exit codes
-pub mod job; // the work of each subcommand
+pub(crate) mod job; // the work of each subcommand
 pub mod cmd; // the subcommands: each reads its arguments, calls one job, and prints
 pub mod args; // the command line
 pub(crate) mod api; // the builders at the root

@@ -1,11 +1,12 @@
 //! From a suspicious script to a bug report and a regression test. A module uses only those above it.
 
-pub mod oracle; // what is slow or wrong, and its confirmation
+pub(crate) mod oracle; // what is slow or wrong, and its confirmation
 pub mod reduce; // a large script → a small one that keeps a property
 pub mod known; // patterns of known defects
 pub mod matrix; // the same scripts on many solvers
-pub mod explain; // where a slow run's time goes, and how it grows
-pub mod triage; // what the reports on defects say, and their order
+pub(crate) mod explain; // where a slow run's time goes, and how it grows
+pub(crate) mod shape; // which scripts are equal up to names and literals
+pub(crate) mod reports; // the texts of reports, lists and issues
 pub mod hunt; // the search for wrong answers and crashes
 pub(crate) mod guard; // defects as regression tests: pass or fail, bisection, export
 pub(crate) mod store; // slow scripts → one defect per cause

@@ -2,4 +2,5 @@
 
 pub(crate) mod bisection;
 pub(crate) mod export;
+pub(crate) mod recheck;
 pub(crate) mod test;

@@ -10,11 +10,12 @@ mod event;
 mod examine;
 mod grouping;
 pub(crate) mod import;
+pub(crate) mod reuse;
 mod masking;
 mod pending;
 mod plan;
 mod probes;
-mod session;
+pub(crate) mod session;
 mod signature;
 mod steps;
 mod state;
@@ -22,7 +23,7 @@ mod theory;
 pub(crate) mod views;
 
 pub(crate) use across::{OfRun, across_runs};
-pub(crate) use candidates::{Candidate, Folder, Imported, SearchResult, SearchRun};
+pub(crate) use candidates::{Candidate, Folder};
 pub(crate) use entry::Entry;
 pub(crate) use event::{
     Dismissal, Event, Explained, Fact, Form, Found, Judgement, LearnedPattern, Reduced, Setting, Stored,

@@ -5,9 +5,10 @@ use std::ffi::OsStr;
 use std::path::Path;
 
 use serde::Deserialize;
+use serde::de::IgnoredAny;
 
 use super::ExperimentError;
-use crate::defects::triage::report::Defect;
+use crate::defects::reports::Member;
 use crate::fuzzing::record::format::EvaluationRow;
 use crate::fuzzing::record::{Lesson, read_defects, read_lessons};
 use crate::support::storage::{names, read_json, read_rows};
@@ -26,6 +27,14 @@ pub struct Discovery {
 #[serde(default)]
 struct List {
     defects: Vec<Defect>,
+}
+
+#[derive(Deserialize)]
+struct Defect {
+    members: Vec<Member>,
+    confirmed: Option<IgnoredAny>,
+    #[serde(default)]
+    confirmed_by_run: bool,
 }
 
 impl Discovery {
@@ -49,7 +58,8 @@ impl Discovery {
             individuals.insert(defect.folder.file_name().map(OsStr::to_owned), defect.record.id);
         }
         let list: Option<List> = read_json(&root.join(names::TRIAGE).join("triage.json"))?;
-        let confirmed = list.unwrap_or_default().defects.into_iter().filter(Defect::is_confirmed);
+        let confirmed =
+            list.unwrap_or_default().defects.into_iter().filter(|it| it.confirmed.is_some() || it.confirmed_by_run);
         let members = confirmed.map(|defect| {
             // By the name of its folder: the experiment's may be elsewhere by now.
             let name = |path: &str| Path::new(path).parent().and_then(Path::file_name).map(OsStr::to_owned);

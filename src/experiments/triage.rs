@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::ExperimentError;
-use crate::defects::triage::overview::Triage;
+use crate::defects::reports::List;
 use crate::fuzzing::config::Stop;
 use crate::support::duration;
 use crate::support::storage::{names, read_json};
@@ -95,17 +95,18 @@ pub struct Triaged {
 }
 
 impl Triaged {
-    /// What a finished triage came to that was allowed so much.
-    pub fn of(triage: &Triage, allowance: Duration) -> Self {
-        Triaged {
-            instances: triage.instances,
-            defects: triage.defects.len(),
-            distinct: triage.confirmed(),
-            distinct_unlike: triage.unlike(),
-            allowed_seconds: allowance.as_secs_f64(),
-            solver_seconds: triage.solver_seconds,
-            complete: triage.stopped.is_none(),
-        }
+    /// What a finished triage came to that was allowed so much. A run without candidates has no list.
+    pub(crate) fn of_list(list: Option<&List>, allowance: Duration) -> Self {
+        let none = Triaged { allowed_seconds: allowance.as_secs_f64(), complete: true, ..Triaged::default() };
+        list.map_or(none, |list| Triaged {
+            instances: list.instances,
+            defects: list.defects.len(),
+            distinct: list.confirmed(),
+            distinct_unlike: list.confirmed(),
+            solver_seconds: list.solver_seconds,
+            complete: list.stopped.is_none(),
+            ..none
+        })
     }
 
     /// What the triage of the run in `root` came to; none if it is not over.

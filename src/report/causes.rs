@@ -1,8 +1,8 @@
 //! The defects of all runs of a study, each cause once.
 
 use super::study::{Distinct, Run, Study};
+use crate::defects::reports::CauseReport;
 use crate::defects::store::{OfRun, Signature, across_runs};
-use crate::defects::triage::cause::CauseReport;
 use crate::fuzzing::record::format::DefectState;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 

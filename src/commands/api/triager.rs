@@ -78,7 +78,7 @@ impl Triager {
             profiles: None,
             extent: Extent::Reports,
         };
-        triage::run(&request, &self.interrupt)?;
+        triage::listed(&request, &self.interrupt)?;
         defects_in(&request.out, CLUSTERS)
     }
 }

@@ -10,6 +10,7 @@ use anyhow::Context;
 use super::closing::{Next, see};
 use crate::commands::exit::Status;
 use crate::commands::job::triage::{self as job, Extent, TriageRequest};
+use crate::defects::store::views::pages;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::duration::parse_duration;
@@ -112,17 +113,17 @@ pub fn run(args: &TriageArgs, interrupt: &Interrupt, output: &mut dyn Write) -> 
     let request = args.request()?;
     let list = job::listed(&request, interrupt)?;
     let printed = if args.json { list.json() + "\n" } else { list.markdown() };
-    let triage = list.triage;
+
     output.write_all(printed.as_bytes()).context("cannot print the list")?;
-    see(job::pages(&triage, &args.out));
-    if !triage.defects.is_empty() {
+    see(pages(list.defects.iter().map(|defect| defect.number), &args.out));
+    if !list.defects.is_empty() {
         Next::on("matrix --limit 1m", &args.out)
             .with_solvers(&request.target, &request.reference)
             .tell(args.profiles.as_deref());
     }
     Ok(match () {
         () if interrupt.is_set() => Status::Interrupted,
-        () if args.fail_on_defect && triage.confirmed() > 0 => Status::DefectsFound,
+        () if args.fail_on_defect && list.confirmed() > 0 => Status::DefectsFound,
         () => Status::Done,
     })
 }

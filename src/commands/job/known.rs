@@ -9,8 +9,7 @@ use super::patterns::{lessons_in, script_in};
 use super::recorded::recorded;
 use crate::defects::store::views::INSTANCE;
 use crate::defects::store::views::{CLUSTERS, JSON};
-use crate::defects::store::{Fact, Found, Reduced, Setting, Store, Stored, import};
-use crate::smt::smtlib::script::Script;
+use crate::defects::store::{Setting, Store, import};
 use crate::support::storage::names;
 
 /// Adds what is known at a path to a store.
@@ -40,10 +39,10 @@ pub(super) fn add_known(store: &mut Store, path: &Path) -> anyhow::Result<()> {
         }
     } else if let Some(lessons) = lessons_in(path)? {
         for core in lessons.iter().filter_map(|lesson| lesson.core.as_ref()) {
-            add_script(store, path, parsed(path, core)?, true);
+            import::known_script(store, path, parsed(path, core)?, true);
         }
     } else if let Some(script) = script_in(path) {
-        add_script(store, path, script, path.ends_with(names::REDUCED));
+        import::known_script(store, path, script, path.ends_with(names::REDUCED));
     }
     Ok(())
 }
@@ -56,12 +55,4 @@ pub(super) fn whole_record(path: &Path) -> &Path {
     // The triage in a run is a view of the run's store.
     let is_view = path.ends_with(names::TRIAGE) && !path.join(names::STORE).exists();
     path.parent().filter(|run| is_view && Results::Store.are_in(run)).unwrap_or(path)
-}
-
-fn add_script(store: &mut Store, file: &Path, script: Script, is_reduced: bool) {
-    let name = file.display().to_string();
-    let id = store.add(Found { name, script: Stored(script.clone()), is_known: true, ..Found::default() });
-    if is_reduced {
-        store.note(id, Fact::Reduced(Box::new(Reduced::imported(script))));
-    }
 }

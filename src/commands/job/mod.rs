@@ -25,7 +25,7 @@ pub(crate) mod recorded;
 pub mod reduce;
 pub mod similarity;
 pub(crate) mod solvers;
-pub mod triage;
+pub(crate) mod triage;
 
 use std::io::Write;
 

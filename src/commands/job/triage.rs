@@ -12,10 +12,9 @@ use anyhow::Context;
 
 use crate::commands::job::fuzz::aftermath::recount;
 use crate::commands::job::recorded::recorded;
-use crate::defects::store::views::{self, CLUSTERS, LIST, List, REPORT, RunFolders};
+use crate::defects::reports::Stopped;
+use crate::defects::store::views::{self, CLUSTERS, List, RunFolders};
 use crate::defects::store::{Dismissal, Examine, Plan, Session, Stage, Step, Store, Told, advance, import, is_pending};
-use crate::defects::triage::known::Known;
-use crate::defects::triage::overview::{Stopped, Triage};
 use crate::fuzzing::config::{Config, Settings};
 use crate::fuzzing::record::read_summary;
 use crate::report;
@@ -103,21 +102,7 @@ pub fn usual_settings(inputs: &[PathBuf]) -> anyhow::Result<Config> {
     }
 }
 
-/// The files of the triage in `out` that people read: the list, then each defect's report, the worst first.
-pub fn pages(triage: &Triage, out: &Path) -> Vec<PathBuf> {
-    let reports = triage.defects.iter().map(|defect| format!("{CLUSTERS}/{:03}/{REPORT}", defect.number));
-    std::iter::once(LIST.to_owned()).chain(reports).map(|name| out.join(name)).collect()
-}
-
-/// Triages the instances.
-///
-/// # Errors
-/// An input that cannot be read, a solver that is missing, or a result that cannot be written.
-pub fn run(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::Result<Triage> {
-    Ok(listed(request, interrupt)?.triage)
-}
-
-/// As [`run`], with the causes. A triage of a run into the run's own folder brings that run up to date.
+/// Triages the instances. A triage of a run into the run's own folder brings that run up to date.
 pub(crate) fn listed(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::Result<List> {
     gather::check(request)?;
     let run = gather::own_run(request).filter(|root| !RunDirectory::is_in_use(root));
@@ -135,7 +120,7 @@ pub(crate) fn listed(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::
 /// Triages the inputs, or advances the store of `run`. At the `deadline` solvers are stopped at once, and the list is written.
 ///
 /// # Errors
-/// As [`run`].
+/// An input that cannot be read, a solver that is missing, or a result that cannot be written.
 pub(super) fn triaged(
     args: &TriageRequest,
     run: Option<&mut RunFolders>,
@@ -146,32 +131,21 @@ pub(super) fn triaged(
         let inputs = run.is_none().then(|| gather::inputs(args)).transpose()?;
         // What cannot be written must show now, not after runs.
         fs::create_dir_all(&args.out).map_err(|source| NotWritten { path: args.out.clone(), source })?;
-        let known = gather::known_patterns(args)?;
-        let session = solvers::session(args, known.clone(), halt)?;
+
+        let session = solvers::session(args, gather::known_patterns(args)?, halt)?;
         let _alone = RunDirectory::claim(&args.out)?;
         let (mut store, run) =
             match run.as_ref().map(|run| store_of_run(run.root(), &args.out, &session, halt)).transpose()?.flatten() {
                 Some(store) => (store, run),
-                None => (
-                    gather::store(args, inputs.map_or_else(|| gather::inputs(args), Ok)?, (&session, &known), halt)?,
-                    None,
-                ),
+                None => (gather::store(args, inputs.map_or_else(|| gather::inputs(args), Ok)?, &session, halt)?, None),
             };
         store.save()?;
-        let further = match args.extent {
-            Extent::Reports => &[Step::Locate, Step::Finish, Step::Generalise, Step::Explain][..],
-            Extent::Counts => &[],
-        };
-
         let taken_over = if run.is_some() { 0 } else { store.defects().count() };
-        // A first triage answers quickly. A run, or a triage that goes on, has time for more evidence.
-        let repeats = args.extent == Extent::Reports && (run.is_some() || taken_over > 0);
+        let (further, steps) = match args.extent {
+            Extent::Reports => (&Plan::REPORTING[..], Plan::improving(run.is_some() || taken_over > 0)),
+            Extent::Counts => (&[][..], Vec::new()),
+        };
         let mut triaging = Triaging { args, run, session: &session };
-        let mut steps = further.to_vec();
-        steps.extend((args.extent == Extent::Reports).then_some(Step::Retry));
-        if repeats {
-            steps.extend([Step::FinishSmall, Step::Repeat]);
-        }
         triaging.advance_all(&mut store, &steps, halt)?;
         let is_cut = is_pending(&store, &session, &Plan::of_triage(&store, None, further));
         let stopped = if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
@@ -236,10 +210,10 @@ impl Triaging<'_> {
             run.update(store)?;
         }
         let mut list = List::of(store, stopped);
-        list.triage.taken_over = taken_over.min(list.triage.confirmed());
+        list.taken_over = taken_over.min(list.confirmed());
         views::write_triage(store, &list, &self.args.out)?;
-        for defect in &list.triage.defects {
-            if let Some(growth) = defect.growth.as_ref().and_then(Known::now) {
+        for defect in &list.defects {
+            if let Some(growth) = &defect.growth {
                 report::write_growth(growth, &self.args.out.join(format!("{CLUSTERS}/{:03}", defect.number)))?;
             }
         }

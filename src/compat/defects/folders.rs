@@ -5,9 +5,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::defects::oracle::performance::RunRow;
-use crate::defects::store::views::{
-    CONFIRMATION, CONFIRMED, DefectRecord, DefectState, INSTANCE, RECORD, REPORT, RUNS, candidate_report, runs_table,
-};
+use crate::defects::reports::candidate::{DefectRecord, DefectState, candidate_report, runs_table};
+use crate::defects::store::views::{CONFIRMATION, CONFIRMED, INSTANCE, RECORD, REPORT, RUNS};
 use crate::support::storage::{RecordError, names, read_json, write_atomically};
 pub use runs::{RunList, SearchRuns, read_confirmation};
 use runs::{forget_confirmation, with_confirmation};

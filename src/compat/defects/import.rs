@@ -8,16 +8,18 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::folders::{read_confirmation, records_in};
+use super::report::{Defect, Member};
 use crate::defects::oracle::performance::{Confirmed, Verdict};
 use crate::defects::reduce::property::Spent;
 use crate::defects::reduce::size::Size;
-use crate::defects::store::views::{CLUSTERS, DefectRecord, DefectState, INSTANCE, JSON, REPORT, RUNS};
+use crate::defects::reports::Evidence;
+use crate::defects::reports::candidate::{DefectRecord, DefectState, Imported, SearchResult, SearchRun};
+use crate::defects::reports::expenses::{Expense, Purpose};
+use crate::defects::store::views::{CLUSTERS, INSTANCE, JSON, REPORT, RUNS};
 use crate::defects::store::{
-    Dismissal, Event, Explained, Fact, Folder, Form, Found, Imported, Judgement, LearnedPattern, Reduced, SearchResult,
-    SearchRun, Setting, Signature, Store, Stored,
+    Dismissal, Event, Explained, Fact, Folder, Form, Found, Judgement, LearnedPattern, Reduced, Setting, Signature,
+    Store, Stored,
 };
-use crate::defects::triage::expenses::{Expense, Purpose};
-use crate::defects::triage::report::{Defect, Member};
 use crate::fuzzing::record::read_lessons;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
@@ -241,8 +243,8 @@ fn from_member(store: &mut Store, member: &Member, reported: &Script, is_first: 
 }
 
 /// A report up to the end of its evidence, whose last section is on the seeds.
-fn evidence_in(report: &str) -> String {
+fn evidence_in(report: &str) -> Evidence {
     let seeds = report.find("\n## Random seeds").map_or(report.len(), |start| start + 1);
     let ends = ["\n## ", "\nProbably the same as "].map(|mark| report[seeds..].find(mark));
-    report[..ends.into_iter().flatten().min().map_or(report.len(), |end| seeds + end)].to_owned()
+    Evidence::Markdown(report[..ends.into_iter().flatten().min().map_or(report.len(), |end| seeds + end)].to_owned())
 }

@@ -1,6 +1,17 @@
 //! The released paths of `commands`.
 
-pub use crate::commands::{args, cmd, job};
+pub use crate::commands::{args, cmd};
+
+/// The work of the subcommands.
+pub mod job {
+    pub use crate::commands::job::*;
+
+    /// A triage.
+    pub mod triage {
+        pub use crate::commands::job::triage::*;
+        pub use crate::compat::defects::job::{pages, run};
+    }
+}
 
 /// What a user sees while work goes on.
 pub mod console {

@@ -117,7 +117,7 @@ pub struct Defect {
     /// By what later findings are probably the same.
     #[serde(default)]
     pub likeness: Option<Likeness>,
-    /// The [`shape`](crate::defects::triage::cluster::shape) of the smallest instance, hexadecimal.
+    /// The [`shape`](crate::defects::shape::shape) of the smallest instance, hexadecimal.
     #[serde(default)]
     pub shape: String,
     /// Bytes of the smallest instance.

@@ -3,7 +3,7 @@
 
 pub mod candidate;
 pub mod correctness;
-pub mod evidence;
+pub(crate) mod evidence;
 pub mod machine;
 pub mod model;
 pub(crate) mod model_search;
@@ -21,5 +21,4 @@ pub(crate) mod unsat_core;
 pub mod verification;
 pub mod worth;
 
-pub use evidence as report;
 pub use prover::OracleError;

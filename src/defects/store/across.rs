@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use super::signature::Signature;
-use crate::defects::triage::cause::CauseReport;
+use crate::defects::reports::CauseReport;
 
 /// What is compared of a defect.
 #[derive(Debug)]

@@ -9,8 +9,8 @@ use serde::{Deserialize, Serialize};
 use super::entry::Entry;
 use super::event::{Event, Fact, Found, Stored};
 use super::state::Store;
-use super::views::{DefectState, INSTANCE};
-use crate::solvers::evaluate::individual::Timed;
+use super::views::INSTANCE;
+use crate::defects::reports::candidate::SearchResult;
 use crate::support::storage::names;
 
 /// A slow script, as the search hands it over.
@@ -22,43 +22,6 @@ pub(crate) struct Candidate {
     /// The script as the target reads it.
     pub(crate) text: String,
     pub(crate) search: SearchResult,
-}
-
-/// What the search measured of a candidate.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct SearchResult {
-    pub(crate) generation: u32,
-    pub(crate) limit_seconds: f64,
-    pub(crate) target: SearchRun,
-    pub(crate) reference: SearchRun,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) imported: Option<Imported>,
-}
-
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct SearchRun {
-    pub(crate) solver: String,
-    pub(crate) answer: String,
-    pub(crate) cpu_seconds: f64,
-    pub(crate) wall_seconds: f64,
-    pub(crate) peak_memory_bytes: u64,
-}
-
-impl SearchRun {
-    pub(crate) fn of(solver: &str, timed: &Timed) -> Self {
-        let Timed { cpu_seconds, wall_seconds, peak_memory_bytes, .. } = *timed;
-        let (solver, answer) = (solver.to_owned(), timed.answer.name().to_owned());
-        SearchRun { solver, answer, cpu_seconds, wall_seconds, peak_memory_bytes }
-    }
-}
-
-/// What an imported folder said of its candidate. It is shown until the store knows better.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Imported {
-    pub(crate) state: DefectState,
-    pub(crate) reason: String,
-    /// The rows of its confirmation in `runs.csv`.
-    pub(crate) runs: Vec<[String; 10]>,
 }
 
 /// A numbered folder of a run.

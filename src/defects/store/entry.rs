@@ -1,14 +1,15 @@
 //! All that the store knows of one candidate.
 
-use super::candidates::{Folder, SearchResult};
+use super::candidates::Folder;
 use super::event::{Dismissal, Explained, Fact, Form, Found, Judgement, LearnedPattern, Reduced, Stored};
 use super::signature::Signature;
 use crate::defects::explain::Location;
 use crate::defects::known::{self, Pattern};
 use crate::defects::oracle::performance::RunRow;
 use crate::defects::reduce::size::Size;
-use crate::defects::triage::cause::Culprit;
-use crate::defects::triage::cluster::shape;
+use crate::defects::reports::Culprit;
+use crate::defects::reports::candidate::SearchResult;
+use crate::defects::shape::shape;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::script::Script;
 

@@ -3,18 +3,20 @@
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use super::candidates::{Candidate, Folder, SearchResult};
+use super::candidates::{Candidate, Folder};
 use super::signature::Signature;
 use crate::defects::explain::stacks::Shares;
+use crate::defects::explain::variants::Variant;
 use crate::defects::explain::{Growth, Location, WhereTime};
 use crate::defects::known::{self, Trial};
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::{Confirmed, NotConfirmed, Reason, RunRow, Verdict};
-use crate::defects::triage::cause::Culprit;
-use crate::defects::triage::expenses::Expense;
-use crate::defects::triage::overview::Conditions;
-use crate::defects::triage::variants::Variant;
+use crate::defects::reports::Conditions;
+use crate::defects::reports::Culprit;
+use crate::defects::reports::Evidence;
+use crate::defects::reports::candidate::SearchResult;
+use crate::defects::reports::expenses::Expense;
 use crate::fuzzing::config::Config;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse, parse_lenient};
@@ -214,8 +216,8 @@ pub(crate) struct Judgement {
     pub(crate) script: Stored,
     /// `None` if a run of format 1 or 2 confirmed it, which kept only the report.
     pub(crate) verdict: Option<Verdict>,
-    /// The evidence in Markdown, if it is confirmed.
-    pub(crate) report: String,
+    /// Empty unless it is confirmed.
+    pub(crate) report: Evidence,
 }
 
 impl Judgement {

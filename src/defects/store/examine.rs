@@ -9,7 +9,8 @@ use crate::defects::known::Pattern;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::performance::{Confirmed, Reason, RunRow, Verdict};
 use crate::defects::reduce::property::Meter;
-use crate::defects::triage::expenses::Purpose;
+use crate::defects::reports::Evidence;
+use crate::defects::reports::expenses::Purpose;
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::EvaluateError;
@@ -69,8 +70,8 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
     /// How many runs a first confirmation usually has.
     fn usual_runs(&self) -> Option<u32>;
 
-    /// The evidence in Markdown.
-    fn report(&self, script: &Script, confirmed: &Confirmed) -> String;
+    /// What the report of a confirmation needs beside its runs.
+    fn evidence(&self, script: &Script, confirmed: &Confirmed) -> Evidence;
 
     /// The script with bit-vectors that are wide enough for a confirmation.
     fn widened(&self, _script: &Script, _work: &Work<'_>) -> Result<Option<Script>, OracleError> {
@@ -199,12 +200,12 @@ impl<'a> Work<'a> {
         let verdict = examiner.verdict(script, is_full, Runs { known, on_run: &on_run }, self.interrupt);
         let script = Stored(script.clone());
         let report = match &verdict {
-            Ok(Verdict::Confirmed(confirmed)) => examiner.report(&script.0, confirmed),
-            Ok(Verdict::NotConfirmed(_)) => String::new(),
+            Ok(Verdict::Confirmed(confirmed)) => examiner.evidence(&script.0, confirmed),
+            Ok(Verdict::NotConfirmed(_)) => Evidence::default(),
             Err(_) => {
                 let runs = runs.into_inner().unwrap_or_else(PoisonError::into_inner);
                 self.facts.push(Fact::Ran(Box::new((script.clone(), runs))));
-                String::new()
+                Evidence::default()
             }
         };
         Ok(Judgement { script, verdict: Some(verdict?), report })

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::entry::Entry;
 use super::signature::{Signature, is_specific, listed};
 use crate::defects::explain::stacks::likeness;
-use crate::defects::triage::cause::{Certainty, Joined};
+use crate::defects::reports::{Certainty, Joined};
 
 /// Two witnesses whose sampled stacks are at least so alike are stuck in the same code.
 const ALIKE: f64 = 0.5;

@@ -4,12 +4,13 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::Path;
 
 use super::entry::Entry;
-use super::event::{Dismissal, Fact, Found, Setting, Stored};
+use super::event::{Dismissal, Fact, Found, Reduced, Setting, Stored};
 use super::state::Store;
 use crate::compat::defects::import::from_folders;
 pub(crate) use crate::compat::defects::import::from_list;
 use crate::defects::known::Pattern;
 use crate::smt::smtlib::canonical::canonical_hash;
+use crate::smt::smtlib::script::Script;
 use crate::support::storage::RecordError;
 
 /// The store of a run; a new one with this setting if the run has none. Nothing is written.
@@ -91,6 +92,15 @@ pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path) {
             let forms = facts(entry).filter(|fact| matches!(fact, Fact::Narrowed(_) | Fact::Reduced(_)));
             forms.for_each(|fact| store.note(id, fact));
         }
+    }
+}
+
+/// Makes the cause of a script in a file known.
+pub(crate) fn known_script(store: &mut Store, file: &Path, script: Script, is_reduced: bool) {
+    let name = file.display().to_string();
+    let id = store.add(Found { name, script: Stored(script.clone()), is_known: true, ..Found::default() });
+    if is_reduced {
+        store.note(id, Fact::Reduced(Box::new(Reduced::imported(script))));
     }
 }
 

@@ -68,6 +68,16 @@ impl Plan {
         }
     }
 
+    /// The steps beyond counting the defects without which their reports are unfinished.
+    pub(crate) const REPORTING: [Step; 4] = [Step::Locate, Step::Finish, Step::Generalise, Step::Explain];
+
+    /// All steps that make reports better. A first triage answers quickly, but a run, or a triage that `goes_on`, has time for
+    /// more evidence.
+    pub(crate) fn improving(goes_on: bool) -> Vec<Step> {
+        let repeated = [Step::FinishSmall, Step::Repeat].into_iter().filter(|_| goes_on);
+        Plan::REPORTING.into_iter().chain([Step::Retry]).chain(repeated).collect()
+    }
+
     /// In a triage that has `left` CPU seconds, if it has a budget. `further` are the steps beyond counting the defects.
     pub(crate) fn of_triage(store: &Store, left: Option<f64>, further: &[Step]) -> Self {
         let confirmation = store.setting().conditions.confirm_limit_seconds;

@@ -12,7 +12,7 @@ use super::examine::{Examine, Work};
 use super::masking::{declarations, without_cause};
 use super::state::Store;
 use crate::defects::oracle::OracleError;
-use crate::defects::triage::expenses::{Expense, Purpose};
+use crate::defects::reports::expenses::{Expense, Purpose};
 use crate::smt::operator::crossover::conjoined;
 use crate::smt::operator::declarations::{fresh_variable, taken_names, tidy};
 use crate::smt::smtlib::script::{Command, Script};

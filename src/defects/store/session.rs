@@ -1,9 +1,11 @@
 //! The installed solvers in their roles: they examine the candidates of a run and of a triage alike.
 
+pub(crate) mod cores;
 mod cures;
 mod narrowing;
 mod reduction;
 mod rewrites;
+pub(crate) mod widening;
 
 use std::hash::BuildHasher;
 use std::sync::OnceLock;
@@ -17,25 +19,26 @@ use super::examine::{Error, Examine, Runs, Work};
 use super::state::Store;
 use super::steps::Step;
 use crate::defects::explain::explainer::Explainer;
+use crate::defects::explain::variants;
 use crate::defects::explain::{Location, Sampler, WhereTime, are_versions};
 use crate::defects::known::Pattern;
 use crate::defects::matrix::{Matrix, Measure, Subject};
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::evidence::DefectReport;
+use crate::defects::oracle::evidence::Inputs;
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::{ConfirmSettings, Confirmation, Confirmed, RunRow, Verdict};
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
 use crate::defects::oracle::references::{Reference, References, as_read};
 use crate::defects::reduce::property::Slow;
-use crate::defects::triage::core::Cores;
-use crate::defects::triage::overview::Conditions;
-use crate::defects::triage::variants;
-use crate::defects::triage::widening::Widening;
+use crate::defects::reports::Conditions;
+use crate::defects::reports::Evidence;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::installed::{SAFE_MODE, Solver};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::Source;
+use cores::Cores;
+use widening::Widening;
 
 /// Quick checks on a fork server get the limit divided by this, and at least so many times a trivial script.
 const QUICK_SHARE: u32 = 16;
@@ -71,7 +74,7 @@ pub(crate) struct Session {
     verifiers: Vec<InstalledProver>,
     limits: ConfirmSettings,
     /// The patterns of `--known`.
-    known: Vec<Pattern>,
+    pub(super) known: Vec<Pattern>,
     setting: Setting,
     sampler: Sampler,
     quick: OnceLock<Duration>,
@@ -306,10 +309,12 @@ impl Examine for Session {
         Some(self.first_limits().usual_runs())
     }
 
-    fn report(&self, script: &Script, confirmed: &Confirmed) -> String {
-        let for_target = &as_read(script, &self.target);
-        let for_reference = &self.references.named(&confirmed.reference).instance(script);
-        DefectReport { confirmed, for_target, for_reference, machine: &self.setting.machine }.markdown()
+    fn evidence(&self, script: &Script, confirmed: &Confirmed) -> Evidence {
+        Evidence::Inputs(Box::new(Inputs {
+            for_target: as_read(script, &self.target),
+            for_reference: self.references.named(&confirmed.reference).instance(script),
+            machine: self.setting.machine.clone(),
+        }))
     }
 
     fn widened(&self, script: &Script, work: &Work<'_>) -> Result<Option<Script>, OracleError> {

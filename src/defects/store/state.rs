@@ -8,7 +8,7 @@ use super::event::{Event, Fact, Found, Setting};
 use super::grouping::{Cause, Grouping};
 use super::signature::{Operators, Signature};
 use crate::defects::known::Pattern;
-use crate::defects::triage::expenses::{Expense, Purpose};
+use crate::defects::reports::expenses::{Expense, Purpose};
 use crate::support::storage::{RecordError, json_lines, names};
 
 /// The search avoids the operators of a defect that it has met so often, and of a cause without a good witness after three times that.

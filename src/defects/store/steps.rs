@@ -6,7 +6,7 @@ use super::examine::{Error, Examine, Work};
 use super::pending::Pending;
 use super::plan::Plan;
 use super::state::Store;
-use crate::defects::triage::expenses::{Expense, Purpose};
+use crate::defects::reports::expenses::{Expense, Purpose};
 use crate::solvers::solver::process::Interrupt;
 use crate::support::isolate::isolated;
 

@@ -8,6 +8,7 @@ use proptest::prelude::*;
 use super::masking::hidden;
 use super::views::List;
 use super::*;
+use crate::defects::reports::Evidence;
 use crate::fuzzing::config::{Config, Settings};
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
@@ -43,7 +44,10 @@ fn witness(store: &mut Store, atom: &str, change: impl FnOnce(&mut Reduced)) -> 
 
 fn confirm(store: &mut Store, id: usize) {
     let script = Stored(store.entries[id].script().clone());
-    store.note(id, Fact::Judged(Box::new(Judgement { script, verdict: None, report: "# Slow\n".into() })));
+    store.note(
+        id,
+        Fact::Judged(Box::new(Judgement { script, verdict: None, report: Evidence::Markdown("# Slow\n".into()) })),
+    );
     store.group();
 }
 
@@ -169,7 +173,7 @@ fn known_causes_are_not_reported_are_avoided_and_stay_known_the_next_night() {
     import::as_known(&mut second, &of(&[AT]), Path::new("first"));
     second.group();
     assert_eq!(
-        List::of(&second, None).triage.dropped[0].reason.to_string(),
+        List::of(&second, None).dropped[0].reason.to_string(),
         "the same defect as the known defect 001 of first"
     );
     let without = without_cause(&script(BOTH), &second.avoided()).expect("it has the operator");

@@ -2,15 +2,13 @@
 
 mod candidate;
 mod files;
-mod record;
-mod issues;
+
 mod list;
 mod run;
 
-pub(crate) use candidate::{candidate_report, confirmation_lines, csv_lines, runs_table};
-pub(crate) use files::{causes_in, write_triage};
-pub(crate) use list::List;
-pub use record::{DefectRecord, DefectState};
+pub(crate) use crate::defects::reports::List;
+pub(crate) use files::{causes_in, pages, write_triage};
+
 pub(crate) use run::{RunFolders, Tally};
 
 /// The list of a triage, for people and for programs.

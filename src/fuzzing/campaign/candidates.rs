@@ -1,7 +1,8 @@
 //! A candidate goes into the run's defect store as soon as its evaluation ends.
 
 use super::{Campaign, CampaignError, Source};
-use crate::defects::store::{Candidate, Examine, SearchResult, SearchRun, Setting, Stored, import};
+use crate::defects::reports::candidate::{SearchResult, SearchRun};
+use crate::defects::store::{Candidate, Examine, Setting, Stored, import};
 use crate::fuzzing::record::copy_candidates;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Evaluated;

@@ -3,6 +3,7 @@
 use crate::defects::known::{Pattern, Trial};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::performance::{Confirmed, RunRow, Verdict};
+use crate::defects::reports::Evidence;
 use crate::defects::store::{Dismissal, Entry, Error, Examine, Fact, Form, Reduced, Runs, Setting, Stored, Work};
 use crate::fuzzing::config::Config;
 use crate::smt::smtlib::dialect::Dialect;
@@ -115,7 +116,7 @@ impl Examine for Released<'_> {
         self.confirm?.usual_runs()
     }
 
-    fn report(&self, script: &Script, confirmed: &Confirmed) -> String {
-        self.confirm.map(|confirm| confirm.report(script, confirmed)).unwrap_or_default()
+    fn evidence(&self, script: &Script, confirmed: &Confirmed) -> Evidence {
+        self.confirm.map(|confirm| Evidence::Markdown(confirm.report(script, confirmed))).unwrap_or_default()
     }
 }

@@ -7,8 +7,8 @@ use super::evaluations::{Evaluations, Sums, is_sampled};
 use super::instance_in;
 use super::triaged::Triaged;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
+use crate::defects::reports::CauseReport;
 use crate::defects::store::views::{CLUSTERS, causes_in};
-use crate::defects::triage::cause::CauseReport;
 use crate::experiments::Discovery;
 use crate::fuzzing::config::{Config, Screening, Settings};
 use crate::fuzzing::record::format::{

@@ -5,7 +5,6 @@ use std::path::Path;
 use super::task::solvers;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::triage::{Extent, TriageRequest, triaged};
-use crate::defects::triage::overview::Triage;
 use crate::experiments::{TriageSettings, Triaged};
 use crate::fuzzing::record::{read_defects, read_summary};
 use crate::solvers::solver::process::Interrupt;
@@ -25,7 +24,7 @@ pub(super) fn run(
     let summary = read_summary(root)?.ok_or(RecordError::NotARun { path: root.to_owned(), missing: names::SUMMARY })?;
     let allowance = settings.allowance(summary.charged_seconds);
     let triage = if read_defects(root)?.is_empty() {
-        Triage::default()
+        None
     } else {
         let (config, _) = recorded(root)?;
         // One core: as many tasks as there are cores run side by side.
@@ -36,10 +35,10 @@ pub(super) fn run(
             extent: Extent::Counts,
             ..TriageRequest::of_run(root, &config, profiles)?
         };
-        triaged(&args, None, interrupt, None)?.triage
+        Some(triaged(&args, None, interrupt, None)?)
     };
     if !interrupt.is_set() {
-        directory.write(names::TRIAGED, &serde_json::to_vec_pretty(&Triaged::of(&triage, allowance))?)?;
+        directory.write(names::TRIAGED, &serde_json::to_vec_pretty(&Triaged::of_list(triage.as_ref(), allowance))?)?;
     }
     Ok(())
 }

@@ -175,14 +175,14 @@ mod tests {
 
     #[test]
     fn a_budget_is_shared_by_triage_and_hunt_and_bounds_both() {
-        let whole = time(Some(Duration::from_secs(100)));
+        let whole = time(Some(Duration::from_hours(100)));
         let triage = whole.for_triage(false).expect("there is time");
         // Two jobs use two seconds of CPU time in one.
-        let (least, most) = (Duration::from_secs(139), Duration::from_secs(140));
+        let (least, most) = (Duration::from_hours(139), Duration::from_hours(140));
         assert!((least..=most).contains(&triage.cpu), "{triage:?}");
         assert!(triage.deadline < whole.end, "the hunt has its share");
         let last = whole.for_triage(true).expect("there is time");
-        assert!(last.cpu > Duration::from_secs(199) && last.deadline <= whole.end, "{last:?}");
+        assert!(last.cpu > Duration::from_hours(199) && last.deadline <= whole.end, "{last:?}");
     }
 
     #[test]

@@ -8,13 +8,11 @@ use serde::{Deserialize, Serialize};
 use crate::commands::job::folders::{Results, entries};
 use crate::commands::job::known::whole_record;
 use crate::commands::job::recorded::recorded;
-use crate::defects::guard::test::{self, Test};
+use crate::defects::guard::recheck::{KnownDefect, recheck};
 use crate::defects::hunt::likeness::Likeness;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
-use crate::defects::oracle::prover::{Prover, Question};
-use crate::defects::store::{Dismissal, Fact, Session, Store};
+use crate::defects::store::{Session, Store};
 use crate::fuzzing::record::{read_screening, read_summary};
-use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::storage::{RunDirectory, names, read_json};
 
@@ -33,19 +31,6 @@ pub(super) struct Earlier {
     pub(super) defects: BTreeMap<String, KnownDefect>,
     /// Their wrong answers, wrong models and crashes: the shape of each, and what similar ones share.
     findings: Vec<(String, Option<Likeness>)>,
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-pub(super) struct KnownDefect {
-    pub(super) cause: String,
-    /// Whether the target answers all its witnesses now, and does not contradict the reference.
-    pub(super) fixed: bool,
-    /// Whether it was fixed in the run before, and fails again.
-    #[serde(default)]
-    pub(super) returned: bool,
-    /// How many runs have tried it. The record with the most is the latest.
-    #[serde(default)]
-    checks: u32,
 }
 
 impl Earlier {
@@ -96,35 +81,13 @@ impl Earlier {
         self.add(&path.join(names::HUNT))
     }
 
-    /// Tries the known defects on the target. This run does not pass a fixed one on to later runs.
     pub(super) fn recheck(
         &mut self,
         store: &mut Store,
         session: &Session,
         interrupt: &Interrupt,
     ) -> anyhow::Result<()> {
-        let mut witnesses = BTreeMap::<String, Vec<usize>>::new();
-        for (id, entry) in store.entries().iter().enumerate().filter(|(_, it)| it.found.name.starts_with("defect ")) {
-            witnesses.entry(entry.found.name.clone()).or_default().push(id);
-        }
-        let before = std::mem::take(&mut self.defects);
-        for (name, ids) in witnesses {
-            let mut entries = ids.iter().map(|&id| &store.entries()[id]);
-            let cause = entries
-                .clone()
-                .filter_map(|it| it.signature())
-                .min_by_key(|it| it.vagueness())
-                .map(|it| it.key().to_string())
-                .unwrap_or_default();
-            let (was_fixed, checks) = before.get(&name).map_or((false, 0), |it| (it.fixed, it.checks));
-            let fixed = entries.try_fold(true, |fixed, entry| {
-                anyhow::Ok(fixed && passes(entry.script(), was_fixed, session, interrupt)?)
-            })?;
-            for id in ids.into_iter().filter(|_| fixed) {
-                store.note(id, Fact::Dismissed(Dismissal::Answered));
-            }
-            self.defects.insert(name, KnownDefect { cause, fixed, returned: was_fixed && !fixed, checks: checks + 1 });
-        }
+        self.defects = recheck(&self.defects, store, session, interrupt)?;
         Ok(())
     }
 
@@ -138,19 +101,4 @@ impl Earlier {
             None => *shape == finding.shape,
         })
     }
-}
-
-/// Whether the target passes a witness. In doubt a defect keeps its state, so that noise or a wrong reference fails no run.
-fn passes(script: &Script, was_fixed: bool, session: &Session, interrupt: &Interrupt) -> anyhow::Result<bool> {
-    let limit = if was_fixed { session.limit() } else { session.short_limit() };
-    let mut test =
-        Test { script: script.clone(), expected: vec![None; script.queries().count()], limit, ..Test::default() };
-    if !was_fixed {
-        let reply = session.references.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
-        test.expected = reply.answers(script).into_iter().map(|it| it.is_solved().then_some(it)).collect();
-    }
-    Ok(match test.run(&session.target, interrupt)?.outcome {
-        test::Outcome::Error => was_fixed,
-        outcome => outcome == test::Outcome::Pass,
-    })
 }

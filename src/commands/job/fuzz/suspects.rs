@@ -16,7 +16,7 @@ use crate::defects::hunt::{Plan, Position, Screening};
 use crate::defects::oracle::model::remove_printing;
 use crate::defects::oracle::model_search;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
-use crate::defects::triage::cluster::shape;
+use crate::defects::shape::shape;
 use crate::fuzzing::record::format::SuspectRow;
 use crate::fuzzing::record::{read_screening, read_suspects, suspect_path};
 use crate::smt::operator::storm::Bounds;

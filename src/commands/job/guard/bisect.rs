@@ -14,7 +14,7 @@ use serde_json::json;
 use super::suite::Suite;
 use crate::defects::guard::bisection::{Bisection, Finding, Order};
 use crate::defects::guard::test::{Outcome, Test};
-use crate::defects::triage::cause::Culprit;
+use crate::defects::reports::Culprit;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::duration::parse_duration;
 use crate::support::number::counted;

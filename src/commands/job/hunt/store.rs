@@ -19,7 +19,7 @@ use crate::defects::hunt::{Ended, Found, InternalError, Keeper, Kept, State};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::each_query::Judge;
 use crate::defects::oracle::prover::Prover;
-use crate::defects::triage::cluster::shape;
+use crate::defects::shape::shape;
 use crate::smt::operator::storm::Bounds;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::solvers::solver::process::Interrupt;

@@ -1,6 +1,5 @@
-//! What a triage begins with: a store of its inputs, with all that runs and an earlier triage found out about them.
+//! Checks the paths of a triage, and reads its inputs from them.
 
-use std::collections::HashMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -14,9 +13,9 @@ use crate::commands::job::patterns::known_at;
 use crate::commands::job::place::{is_same, is_within};
 use crate::commands::job::recorded::recorded;
 use crate::defects::known::{self, Pattern};
+use crate::defects::store::reuse::{Begun, Inputs};
 use crate::defects::store::views::{CLUSTERS, JSON, LIST};
-use crate::defects::store::{Dismissal, Examine, Fact, Found, Session, Setting, Store, Stored, import};
-use crate::smt::smtlib::canonical::canonical_hash;
+use crate::defects::store::{Examine, Found, Session, Setting, Store, Stored, import};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::duration::format_duration;
@@ -90,80 +89,46 @@ pub(super) fn known_patterns(args: &TriageRequest) -> anyhow::Result<Vec<Pattern
     Ok(patterns)
 }
 
-/// The inputs, each with why it is dismissed at once. One that cannot be read keeps none of the others from being examined.
-pub(super) fn inputs(args: &TriageRequest) -> anyhow::Result<Vec<(Found, Option<Dismissal>)>> {
-    let (mut inputs, mut first) = (Vec::new(), HashMap::<u128, String>::new());
-    for instance in instances_of(&args.inputs, true)? {
-        let found = Found { name: instance.name, path: instance.path.display().to_string(), ..Found::default() };
-        inputs.push(
-            match read_text(&instance.path)
-                .and_then(|text| Ok((with_query(&instance.path, parsed(&instance.path, &text)?)?, text)))
-            {
-                Ok((script, text)) => {
-                    let same = first.get(&canonical_hash(&script)).cloned().map(Dismissal::SameAs);
-                    first.entry(canonical_hash(&script)).or_insert_with(|| found.name.clone());
-                    (Found { text, script: Stored(script), ..found }, same)
-                }
-                Err(error) => (found, Some(Dismissal::Unfit(format!("{error:#}")))),
-            },
-        );
+/// The scripts at the inputs. Those of a run with the same solvers come from its store.
+pub(super) fn inputs(args: &TriageRequest) -> anyhow::Result<Inputs> {
+    let (instances, mut inputs) = (instances_of(&args.inputs, true)?, Inputs::default());
+    for root in runs_of_these_solvers(args) {
+        inputs.add_run(import::of_run(&root, &Setting::of_run(&recorded(&root)?.0))?);
     }
-    if first.is_empty() {
+    for instance in instances {
+        let (path, name) = (&instance.path, instance.name);
+        let found = Found { name, path: path.display().to_string(), ..Found::default() };
+        let in_file = || {
+            let text = read_text(path)?;
+            let script = with_query(path, parsed(path, &text)?)?;
+            anyhow::Ok((text, Stored(script)))
+        };
+        match inputs.of_run(&found.path).map_or_else(in_file, Ok) {
+            Ok((text, script)) => inputs.add(Found { text, script, ..found }),
+            Err(error) => inputs.add_unreadable(found, format!("{error:#}")),
+        }
+    }
+    if let Some(why) = inputs.lack() {
         let named: Vec<String> = args.inputs.iter().map(|input| input.display().to_string()).collect();
-        let why =
-            if let Some((_, Some(Dismissal::Unfit(why)))) = inputs.first() { why } else { "found no .smt2 files" };
         bail!("there are no scripts to triage in {}: {why}", named.join(", "));
     }
     Ok(inputs)
 }
 
-/// The store in the result's folder if it is of the same request; else a new one, which takes over what still holds.
+/// The store with which the triage begins. An earlier triage with more defects is moved aside.
 pub(super) fn store(
     args: &TriageRequest,
-    inputs: Vec<(Found, Option<Dismissal>)>,
-    (session, known): (&Session, &[Pattern]),
+    inputs: Inputs,
+    session: &Session,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Store> {
-    let mut runs = Vec::new();
-    for root in runs_of_these_solvers(args) {
-        let run = import::of_run(&root, &Setting::of_run(&recorded(&root)?.0))?;
-        runs.push((root.join(names::DEFECTS), run));
-    }
     let mut store = Store::new(&args.out, session.setting());
     args.known.iter().try_for_each(|path| add_known(&mut store, path))?;
-    if let ([(_, run)], 1) = (&runs[..], args.inputs.len()) {
-        import::known_to(&mut store, run);
+    if args.inputs.len() == 1 {
+        inputs.inherit_known(&mut store);
     }
-    runs.retain(|(_, run)| session.has_made(run, interrupt));
-    for (mut found, dismissal) in inputs {
-        found.confirmed_by_run = runs.iter().any(|(defects, _)| PathBuf::from(&found.path).starts_with(defects));
-        let id = store.add(found);
-        if let Some(why) = dismissal {
-            store.note(id, Fact::Dismissed(why));
-        }
-    }
-    let earlier = Store::read(&args.out)?;
-    let confirmed = earlier.as_ref().map_or(0, |earlier| earlier.defects().count());
-    match earlier {
-        Some(earlier) if !session.has_made(&earlier, interrupt) => {}
-        Some(earlier) if earlier.has_request_of(&store) => return Ok(earlier),
-        Some(earlier) => import::adopt(&mut store, &earlier, known),
-        None => {
-            let mut earlier = store.clone();
-            import::from_list(&mut earlier, &args.out);
-            earlier.group();
-            // The list in a run is a view of the run's store, which has more.
-            let is_view = args.out.with_file_name(names::STORE).is_file();
-            if !is_view && session.has_made(&earlier, interrupt) {
-                store = earlier;
-            }
-        }
-    }
-    for (_, run) in &runs {
-        import::adopt(&mut store, run, known);
-    }
-    store.group();
-    if store.defects().count() < confirmed {
+    let Begun { store, loses_defects } = inputs.begin(store, session, interrupt)?;
+    if loses_defects {
         set_aside(&args.out)?;
     }
     Ok(store)

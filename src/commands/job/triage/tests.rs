@@ -2,9 +2,11 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
 use super::*;
+use crate::defects::reports::{DefectReport, Dropped};
+use crate::defects::store::views::LIST;
 
-fn triaged(args: &TriageRequest, user: &Interrupt, deadline: Option<Instant>) -> anyhow::Result<Triage> {
-    Ok(super::triaged(args, None, user, deadline)?.triage)
+fn triaged(args: &TriageRequest, user: &Interrupt, deadline: Option<Instant>) -> anyhow::Result<List> {
+    super::triaged(args, None, user, deadline)
 }
 
 /// A profile of a solver that is this shell script.
@@ -90,11 +92,11 @@ fn two_defects(folder: &Path) -> TriageRequest {
     fs::write(input.join("length.smt2"), script("(= (str.len x) 5)")).expect("a file");
     fs::write(input.join("suffix.smt2"), script("(str.suffixof x \"b\")")).expect("a file");
     fs::write(input.join("quick.smt2"), script("(str.prefixof x \"b\")")).expect("a file");
-    let slow = "if grep -q 'str.len\\|str.suffixof' \"$1\"; then while :; do :; done; fi; echo sat";
+    let slow = "if grep -q 'str.len\\|str.suffixof' \"$1\"; then echo 'out of memory'; exit 1; fi; echo sat";
     let profiles = args.profiles.as_ref().expect("profiles");
     let solvers = [solver(folder, "endless", slow), solver(folder, "ready", "echo sat")];
     fs::write(profiles, solvers.concat()).expect("a file");
-    TriageRequest { limit: Duration::from_millis(100), confirm_limit: Some(Duration::from_millis(100)), ..args }
+    TriageRequest { limit: Duration::from_secs(5), confirm_limit: Some(Duration::from_secs(5)), ..args }
 }
 
 #[test]
@@ -103,8 +105,8 @@ fn what_an_earlier_triage_found_out_stands_where_the_next_is_stopped() {
     let args = two_defects(folder.path());
     let user = Interrupt::new();
     let whole = triaged(&args, &user, None).expect("a result");
-    let labels = |triage: &Triage| -> Vec<(String, bool, bool)> {
-        let of = |defect: &crate::defects::triage::report::Defect| {
+    let labels = |triage: &List| -> Vec<(String, bool, bool)> {
+        let of = |defect: &DefectReport| {
             (defect.instance.clone(), defect.confirmed.is_some(), defect.not_confirmed.is_some())
         };
         triage.defects.iter().map(of).collect()
@@ -118,7 +120,7 @@ fn what_an_earlier_triage_found_out_stands_where_the_next_is_stopped() {
     assert_eq!([1, 2].map(|number| report(number).expect("a report")), before);
     assert_eq!((again.dropped.len(), &again.dropped), (1, &whole.dropped));
     // Under another limit something else is slow.
-    let other = TriageRequest { limit: Duration::from_millis(150), confirm_limit: None, ..args };
+    let other = TriageRequest { limit: Duration::from_secs(6), confirm_limit: None, ..args };
     let stopped = triaged(&other, &user, Some(Instant::now())).expect("a result");
     assert_eq!((stopped.taken_over, stopped.dropped.len()), (0, 3), "{}", stopped.markdown());
 }
@@ -135,9 +137,7 @@ fn a_cause_is_known_by_its_triage_its_folder_its_reduced_script_or_any_script() 
     for (known, left) in named {
         let args = TriageRequest { known: vec![known], out: folder.path().join("again"), ..args.clone() };
         let again = triaged(&args, &Interrupt::new(), None).expect("a result");
-        let is_known = |it: &crate::defects::triage::overview::Dropped| {
-            it.instance == "suffix" && it.reason.to_string().contains("known")
-        };
+        let is_known = |it: &Dropped| it.instance == "suffix" && it.reason.to_string().contains("known");
         assert!(
             again.defects.len() == left && again.dropped.iter().any(is_known),
             "{:?}: {}",

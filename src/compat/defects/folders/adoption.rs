@@ -6,7 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use super::{DefectStore, records_in, write_state};
-use crate::defects::store::views::{DefectRecord, INSTANCE};
+use crate::defects::reports::candidate::DefectRecord;
+use crate::defects::store::views::INSTANCE;
 use crate::fuzzing::record::copy;
 use crate::support::storage::RecordError;
 

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::{DefectStore, Findings, RunList, SearchRuns, open_defects};
 use crate::defects::oracle::performance::RunRow;
-use crate::defects::store::views::{DefectRecord, DefectState};
+use crate::defects::reports::candidate::{DefectRecord, DefectState};
 use crate::fuzzing::record::{Recorder, copy};
 use crate::support::storage::{RecordError, names};
 

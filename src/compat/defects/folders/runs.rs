@@ -5,8 +5,8 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use crate::defects::oracle::performance::RunRow;
-use crate::defects::store::views::{CONFIRMATION, CONFIRMED, DefectRecord, confirmation_lines, csv_lines};
-use crate::defects::store::{SearchResult, SearchRun};
+use crate::defects::reports::candidate::{DefectRecord, SearchResult, SearchRun, confirmation_lines, csv_lines};
+use crate::defects::store::views::{CONFIRMATION, CONFIRMED};
 use crate::solvers::evaluate::individual::Timed;
 use crate::support::storage::{RecordError, write_atomically};
 

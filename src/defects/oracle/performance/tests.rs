@@ -1,7 +1,7 @@
 use std::sync::Mutex;
 
 use super::*;
-use crate::defects::oracle::evidence::{DefectReport, Instance};
+use crate::compat::defects::evidence::{DefectReport, Instance};
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::profile::Stability;
 use crate::defects::oracle::prover::Reply;

@@ -1,7 +1,8 @@
 //! The folders of a run follow its store.
 
 use super::*;
-use crate::defects::store::views::{DefectState, RunFolders, Tally};
+use crate::defects::reports::candidate::{DefectState, SearchResult, SearchRun};
+use crate::defects::store::views::{RunFolders, Tally};
 use crate::fuzzing::record::read_defects;
 use crate::solvers::evaluate::individual::Timed;
 

@@ -1,13 +1,14 @@
-//! The files that say what the search measured of a script, and what became of it.
+//! What became of a run's candidate, and the files of its folder.
 
 use std::collections::BTreeMap;
 
 use super::list::why_dropped;
-use super::{CONFIRMATION, CONFIRMED, DefectRecord, DefectState, HAS_CAUSE, INSTANCE, REPORT, RUNS};
+use super::{CONFIRMATION, CONFIRMED, HAS_CAUSE, INSTANCE, REPORT, RUNS};
 use crate::defects::oracle::performance::RunRow;
-use crate::defects::store::{Dismissal, Entry, Folder, SearchResult, SearchRun, Store};
-use crate::support::markdown::{fenced, plain};
-use crate::support::spreadsheet::without_formulas;
+use crate::defects::reports::candidate::{
+    DefectRecord, DefectState, SearchResult, candidate_report, confirmation_lines, runs_table,
+};
+use crate::defects::store::{Dismissal, Entry, Folder, Store};
 
 /// A script of a run, as one of its folders shows it.
 pub(super) struct Shown<'a> {
@@ -84,53 +85,4 @@ fn standing(store: &Store, id: usize, search: &SearchResult) -> (DefectState, St
     let is_refuted =
         entry.dismissed == Some(Dismissal::Answered) || entry.judged.as_ref().is_some_and(|it| it.refutes());
     (if is_refuted { DefectState::Refuted } else { DefectState::Candidate }, reason.unwrap_or_default())
-}
-
-/// `report.md` of a candidate.
-pub(crate) fn candidate_report(record: &DefectRecord, search: &SearchResult, instance: &str) -> String {
-    let DefectRecord { target, reference, id, generation, reason, .. } = record;
-    format!(
-        "# Candidate: {target} gives no answer in {limit} s of CPU time; {reference} says {answer} in {seconds:.3} \
-         s\n\nFound by the search (individual {id}, generation {generation}), whose times are only indicative. \
-         Not confirmed{why}.\n\n{instance}",
-        limit = search.limit_seconds,
-        answer = search.reference.answer,
-        seconds = search.reference.cpu_seconds,
-        why = if reason.is_empty() { " yet".to_owned() } else { format!(": {}", plain(reason)) },
-        instance = fenced("smt2", instance.trim_end()),
-    )
-}
-
-/// `runs.csv`: the two runs of the search, then those of a confirmation.
-pub(crate) fn runs_table(search: &SearchResult, confirmation: impl Iterator<Item = [String; 10]>) -> String {
-    let row = |run: &SearchRun| {
-        [
-            "search".to_owned(),
-            run.solver.clone(),
-            String::new(),
-            String::new(),
-            String::new(),
-            search.limit_seconds.to_string(),
-            run.answer.clone(),
-            run.cpu_seconds.to_string(),
-            run.wall_seconds.to_string(),
-            run.peak_memory_bytes.to_string(),
-        ]
-    };
-    let first = [RunRow::COLUMNS.map(str::to_owned), row(&search.target), row(&search.reference)];
-    csv_lines(first.into_iter().chain(confirmation))
-}
-
-pub(crate) fn csv_lines(rows: impl Iterator<Item = [String; 10]>) -> String {
-    let mut writer = csv::Writer::from_writer(Vec::new());
-    for row in rows {
-        // Writing into memory cannot fail, and all rows have the same length.
-        drop(writer.write_record(&row));
-    }
-    String::from_utf8_lossy(&without_formulas(&writer.into_inner().unwrap_or_default())).into_owned()
-}
-
-/// `confirmation.jsonl`.
-pub(crate) fn confirmation_lines(runs: &[RunRow]) -> String {
-    runs.iter().filter_map(|run| serde_json::to_string(run).ok()).fold(String::new(), |text, line| text + &line + "\n")
 }

@@ -1,45 +1,32 @@
-//! The store as the released list of defects, with what that has no fields for beside it.
+//! Makes the list of defects, and the report of each, from the store.
 
 use std::collections::BTreeSet;
 
-use serde_json::Value;
-
+use crate::defects::explain::Location;
+use crate::defects::explain::variants::logic_name;
+use crate::defects::matrix::Matrix;
 use crate::defects::matrix::releases::Release;
+use crate::defects::oracle::evidence::Instance;
+use crate::defects::oracle::performance::Confirmed;
 use crate::defects::reduce::size::Size;
-use crate::defects::store::entry::Entry;
-use crate::defects::store::event::{Dismissal, Explained};
+use crate::defects::reports::evidence::title;
+use crate::defects::reports::severity::Severity;
+use crate::defects::reports::{
+    CauseReport, DefectReport, Dropped, List, Member, PatternReport, Reason, Stopped, Target,
+};
 use crate::defects::store::grouping::Cause;
-use crate::defects::store::state::Store;
-use crate::defects::triage::cause::CauseReport;
-use crate::defects::triage::known::Known;
-use crate::defects::triage::overview::{Dropped, Reason, Stopped, Triage};
-use crate::defects::triage::report::{Defect, Member, PatternReport};
-use crate::defects::triage::severity::Severity;
-
-/// The defects, the worst first.
-#[derive(Debug)]
-pub(crate) struct List {
-    pub(crate) triage: Triage,
-    /// Beside each defect.
-    pub(super) causes: Vec<CauseReport>,
-    /// The candidates of each defect, in the order of its members.
-    pub(super) ids: Vec<Vec<usize>>,
-}
+use crate::defects::store::{Dismissal, Entry, Explained, Store};
 
 impl List {
     /// `stopped` says why steps are left, if any are.
     pub(crate) fn of(store: &Store, stopped: Option<Stopped>) -> Self {
-        let mut rows: Vec<_> =
-            store.causes().filter(|cause| is_listed(store, cause)).map(|it| row(store, it)).collect();
-        rows.sort_by_key(|(defect, cause, _)| {
-            (!defect.is_confirmed(), cause.known_limit, defect.severity.key(), defect.number)
-        });
+        let mut defects: Vec<_> =
+            store.causes().filter(|cause| is_listed(store, cause)).map(|it| report(store, it)).collect();
+        defects.sort_by_key(|it| (!it.is_confirmed(), it.cause.known_limit, it.severity.key(), it.number));
         // The number of a cause is settled when it is confirmed.
-        let unnumbered = rows.iter_mut().filter(|(defect, ..)| defect.number == 0);
-        unnumbered.zip(store.last_number() as usize + 1..).for_each(|((defect, ..), number)| defect.number = number);
-        let (defects, causes, ids): (Vec<_>, Vec<_>, Vec<Vec<usize>>) = rows.into_iter().collect();
-        let listed: BTreeSet<usize> =
-            ids.iter().flatten().map(|&id| store.entries[id].found.part_of.unwrap_or(id)).collect();
+        let unnumbered = defects.iter_mut().filter(|defect| defect.number == 0);
+        unnumbered.zip(store.last_number() as usize + 1..).for_each(|(defect, number)| defect.number = number);
+        let listed: BTreeSet<usize> = defects.iter().flat_map(|it| &it.ids).map(|&id| store.whole(id)).collect();
         let wholes =
             || store.entries.iter().enumerate().filter(|(_, it)| !it.found.is_known && it.found.part_of.is_none());
         let dropped = |(id, entry): (usize, &Entry)| Dropped {
@@ -47,38 +34,23 @@ impl List {
             reason: why_dropped(store, id).unwrap_or(Reason::NotTried(stopped.unwrap_or(Stopped::Budget))),
             confirmed_by_run: entry.found.confirmed_by_run,
         };
-        let triage = Triage {
+        let setting = store.setting();
+        List {
+            program: env!("CARGO_PKG_VERSION"),
             instances: wholes().count(),
             defects,
             dropped: wholes().filter(|(id, _)| !listed.contains(id)).map(dropped).collect(),
             stopped,
-            conditions: Some(store.setting().conditions.clone()),
+            conditions: setting.conditions.clone(),
             solver_seconds: store.seconds(),
             taken_over: 0,
             spent: store.spent().to_vec(),
-        };
-        List { triage, causes, ids }
-    }
-
-    pub(crate) fn markdown(&self) -> String {
-        self.triage.markdown_with(&self.causes)
-    }
-
-    pub(crate) fn json(&self) -> String {
-        let mut json = serde_json::to_value(&self.triage).unwrap_or_default();
-        json["defects"] = (0..self.causes.len()).map(|index| self.json_of(index)).collect();
-        format!("{json:#}")
-    }
-
-    pub(super) fn json_of(&self, index: usize) -> Value {
-        let mut json = serde_json::to_value(&self.triage.defects[index]).unwrap_or_default();
-        json["cause"] = serde_json::to_value(&self.causes[index]).unwrap_or_default();
-        let confirmed = self.triage.defects[index].confirmed.as_ref().and_then(Known::now);
-        json["answer_verified"] = confirmed.map(|it| it.verification.is_verified()).into();
-        json["kind"] = confirmed.map(crate::defects::oracle::performance::Confirmed::kind).into();
-        json["stuck"] =
-            self.causes[index].location.as_ref().map(crate::defects::explain::Location::json).unwrap_or_default();
-        json
+            target: Target {
+                family: setting.family.clone(),
+                has_versions: setting.has_versions,
+                machine: setting.machine.clone(),
+            },
+        }
     }
 }
 
@@ -107,54 +79,27 @@ pub(super) fn why_dropped(store: &Store, id: usize) -> Option<Reason> {
     })
 }
 
-fn row(store: &Store, cause: &Cause) -> (Defect, CauseReport, Vec<usize>) {
+fn report(store: &Store, cause: &Cause) -> DefectReport {
     let (setting, best) = (store.setting(), &store.entries[cause.best]);
     let mut links: Vec<_> = cause.members().collect();
     links.sort_by_key(|&(id, _)| id != cause.best);
     // Two parts of one script can have the same cause.
     let mut wholes = BTreeSet::new();
-    links.retain(|&(id, _)| wholes.insert(store.entries[id].found.part_of.unwrap_or(id)));
+    links.retain(|&(id, _)| wholes.insert(store.whole(id)));
     let ids: Vec<usize> = links.iter().map(|&(id, _)| id).collect();
     let judged = best.judged.as_deref();
     let evidence = judged.and_then(|judged| judged.evidence());
     let Explained { variants, cures, limit_seconds, versions, where_time_goes, growth } =
         best.explained.as_deref().cloned().unwrap_or_default();
-    let other_versions =
-        versions.iter().flat_map(crate::defects::matrix::Matrix::releases).map(|it| Release::total(&it)).sum();
-    let title = judged.and_then(|judged| judged.report.lines().next()?.strip_prefix("# "));
+    let other_versions = versions.iter().flat_map(Matrix::releases).map(|it| Release::total(&it)).sum();
     let learned = cause.witnesses.iter().filter_map(|&(id, _)| store.entries[id].pattern.as_ref());
     let pattern = learned.into_iter().find(|(_, pattern)| pattern.occurs(best.script())).map(|(learned, pattern)| {
         let unreduced = ids.iter().map(|&id| &store.entries[id]).filter(|entry| entry.reduced.is_none());
         let explains = unreduced.filter(|entry| pattern.occurs(entry.script())).count();
         PatternReport { text: learned.text.clone(), slow: learned.slow, tried: learned.tried, explains }
     });
-    let defect = Defect {
-        number: cause.number.unwrap_or(0) as usize,
-        title: title.map_or_else(|| format!("{} may be slow", setting.conditions.target), str::to_owned),
-        severity: Severity::of(
-            evidence,
-            other_versions,
-            Size::of(best.reported(), setting.dialect).complexity,
-            ids.len(),
-        ),
-        instance: setting.text(best.reported()),
-        members: ids.iter().map(|&id| member(store, &store.entries[id])).collect(),
-        pattern,
-        like: None,
-        confirmed: evidence.cloned().map(Known::Now),
-        not_confirmed: judged.and_then(|judged| judged.refusal()).cloned().map(Known::Now),
-        confirmed_by_run: judged.is_some_and(|judged| judged.verdict.is_none())
-            || ids
-                .iter()
-                .any(|&id| store.entries[id].found.confirmed_by_run && store.entries[id].found.part_of.is_none()),
-        limit_seconds: if variants.is_empty() { setting.conditions.limit_seconds } else { limit_seconds },
-        variants: variants.into_iter().map(Known::Now).collect(),
-        versions: versions.map(Known::Now),
-        where_time_goes: where_time_goes.map(Known::Now),
-        growth: growth.map(Known::Now),
-    };
     let key = cause.key.clone().unwrap_or_default();
-    let report = CauseReport {
+    let cause_report = CauseReport {
         summary: key.to_string(),
         operators: key.operators,
         missing_rewrite: !key.missing_rewrites.is_empty(),
@@ -167,7 +112,40 @@ fn row(store: &Store, cause: &Cause) -> (Defect, CauseReport, Vec<usize>) {
         joined: links.into_iter().map(|(_, link)| cause.joined(link)).collect(),
         location: best.location.as_deref().cloned(),
     };
-    (defect, report, ids)
+    let state = if best.is_confirmed() { "is" } else { "may be" };
+    DefectReport {
+        number: cause.number.unwrap_or(0) as usize,
+        title: evidence.map_or_else(|| format!("{} {state} slow", setting.conditions.target), title),
+        severity: Severity::of(
+            evidence,
+            other_versions,
+            Size::of(best.reported(), setting.dialect).complexity,
+            ids.len(),
+        ),
+        instance: setting.text(best.reported()),
+        members: ids.iter().map(|&id| member(store, &store.entries[id])).collect(),
+        pattern,
+        cause: cause_report,
+        like: (),
+        confirmed: evidence.cloned(),
+        kind: evidence.map(Confirmed::kind),
+        answer_verified: evidence.map(|it| it.verification.is_verified()),
+        not_confirmed: judged.and_then(|judged| judged.refusal()).cloned(),
+        confirmed_by_run: judged.is_some_and(|judged| judged.verdict.is_none())
+            || ids
+                .iter()
+                .any(|&id| store.entries[id].found.confirmed_by_run && store.entries[id].found.part_of.is_none()),
+        limit_seconds: if variants.is_empty() { setting.conditions.limit_seconds } else { limit_seconds },
+        variants,
+        versions,
+        stuck: best.location.as_deref().map(Location::json),
+        where_time_goes,
+        growth,
+        evidence: judged.filter(|_| best.is_confirmed()).map(|judged| judged.report.clone()),
+        as_found: Instance { dialect: setting.dialect.name().to_owned(), text: best.found.text.clone() },
+        logic: logic_name(best.reported()),
+        ids,
+    }
 }
 
 fn member(store: &Store, entry: &Entry) -> Member {

@@ -9,7 +9,8 @@ use std::path::{Path, PathBuf};
 
 use super::candidate::Shown;
 use super::files::{OPTIONAL, of_defect};
-use super::{DefectRecord, DefectState, INSTANCE, List, RECORD};
+use super::{INSTANCE, List, RECORD};
+use crate::defects::reports::candidate::{DefectRecord, DefectState};
 use crate::defects::store::{Candidate, Folder, Store};
 use crate::support::storage::{RecordError, names, rendered};
 
@@ -118,12 +119,12 @@ impl RunFolders {
         let (entry, Some(shown)) = (&store.entries[id], Shown::of(store, id, folder)) else { return Ok(()) };
         // The store lacks the evidence of an imported defect, so its folder stays until it is confirmed again.
         let is_imported = entry.judged.as_ref().is_some_and(|judged| judged.verdict.is_none());
-        let listed = list.and_then(|list| Some((list, list.ids.iter().position(|ids| ids[0] == id)?)));
-        if let Some((list, index)) = listed
+        let listed = list.and_then(|list| Some((list, list.defects.iter().find(|it| it.ids[0] == id)?)));
+        if let Some((list, defect)) = listed
             && !(is_imported && self.has_file(folder, INSTANCE, &entry.found.text))
         {
-            let mut files = of_defect(store, list, index);
-            files.extend(shown.defect_files(store.setting().text(entry.reported())));
+            let mut files = of_defect(store, list, defect);
+            files.extend(shown.defect_files(defect.instance.clone()));
             self.write_folder(folder, &files, &OPTIONAL, &shown.record)?;
         }
         self.written.insert(folder, shown.record);

@@ -13,7 +13,7 @@ mod result;
 mod summary;
 mod suspect;
 
-pub use crate::defects::store::views::{DefectRecord, DefectState};
+pub use crate::defects::reports::{DefectRecord, DefectState};
 pub use checkpoint::{CheckpointRecord, MemberRecord};
 pub use coverage::{CoverageRow, LineTable};
 pub use environment::{Environment, SolverRecord};

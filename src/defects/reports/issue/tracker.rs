@@ -11,11 +11,7 @@ const FUZZING_CVC5: &str = "https://github.com/cvc5/cvc5/wiki/Fuzzing-cvc5";
 
 impl Issue<'_> {
     /// The text, in Markdown; its first line is the title.
-    pub fn markdown(&self) -> String {
-        self.markdown_with(&self.history(None))
-    }
-
-    pub(crate) fn markdown_with(&self, history: &History) -> String {
+    pub(crate) fn markdown(&self, history: &History) -> String {
         let mut out = String::new();
         // A string cannot fail to be written to.
         let _ =

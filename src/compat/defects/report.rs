@@ -1,54 +1,24 @@
-//! What a triage writes of one defect: the confirmed report, and below it what makes it worth reading.
+//! The released report of a defect, which has no cause.
 
 use std::fmt::Write;
 
 use serde::{Deserialize, Serialize};
 
-use super::cause::CauseReport;
 use super::known::Known;
-use super::severity::Severity;
-use super::variants::Variant;
-use crate::defects::explain::{Growth, WhereTime, markdown};
-use crate::defects::known;
+use crate::defects::explain::variants::Variant;
+use crate::defects::explain::{Growth, WhereTime};
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::performance::{Confirmed, NotConfirmed};
 use crate::defects::reduce::size::Size;
-use crate::support::markdown::{fenced, plain, plain_cell};
+use crate::defects::reports::severity::Severity;
+use crate::defects::reports::{DefectReport, markdown};
+pub use crate::defects::reports::{Member, PatternReport};
+use crate::support::markdown::plain_cell;
 
 /// What the line begins with that names an earlier defect.
 const LIKE: &str = "Probably the same as ";
 /// The heading of the instances.
 const FOUND_AS: &str = "## Found as";
-
-/// A raw instance that is this defect.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Member {
-    /// Its name: the file's, or the number that the run gave it.
-    pub name: String,
-    /// Its file.
-    pub path: String,
-    /// Its size as it was found.
-    pub found: Size,
-    /// Its size after reduction; none if it was not reduced, because the defect's pattern explains it.
-    pub reduced: Option<Size>,
-    /// Whether the reduction was stopped before its end.
-    pub unfinished: bool,
-    /// Its reduced form, in the target's dialect.
-    pub text: Option<String>,
-}
-
-/// The pattern of a defect.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct PatternReport {
-    /// The pattern as `--known` reads it.
-    pub text: String,
-    /// Of the fresh scripts with it that were tried, those on which the target is slow.
-    pub slow: u32,
-    /// Fresh scripts with it that were tried.
-    pub tried: u32,
-    /// Members that were not reduced, and have it in the part that they need to be slow.
-    pub explains: usize,
-}
 
 /// All that is known of one defect: `report.json`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -146,47 +116,27 @@ impl Defect {
 
     /// The report in Markdown of what this triage found out; `evidence` is the confirmed defect's own ([`crate::defects::oracle::evidence`]), if it is confirmed.
     pub fn markdown(&self, evidence: Option<&str>) -> String {
-        self.markdown_with(evidence, None)
-    }
-
-    /// The same with its cause, which stands before the solvers' runs.
-    pub(crate) fn markdown_with(&self, evidence: Option<&str>, cause: Option<&CauseReport>) -> String {
-        let mut out = String::new();
+        let mut out = match evidence {
+            Some(evidence) => format!("{}\n", evidence.trim_end()),
+            None => markdown::unconfirmed(
+                &self.title,
+                self.confirmed_by_run,
+                now(self.not_confirmed.as_ref()),
+                &self.instance,
+            ),
+        };
+        out.extend(self.pattern.as_ref().map(markdown::pattern));
+        if !self.variants.is_empty() {
+            out += &markdown::variants(self.variants.iter().filter_map(Known::now), self.limit_seconds);
+        }
+        out += &markdown::explanations(
+            now(self.versions.as_ref()),
+            now(self.where_time_goes.as_ref()),
+            now(self.growth.as_ref()),
+        );
         // A string cannot fail to be written to.
-        let _ = self.write(&mut out, evidence, cause);
+        let _ = self.write_members(&mut out);
         out
-    }
-
-    fn write(&self, out: &mut String, evidence: Option<&str>, cause: Option<&CauseReport>) -> std::fmt::Result {
-        let sections = cause.map(CauseReport::markdown).unwrap_or_default();
-        if let Some(evidence) = evidence {
-            let (instance, runs) = evidence.split_at(evidence.rfind("\n## Solvers and").unwrap_or(evidence.len()));
-            writeln!(out, "{}", format!("{instance}{sections}{runs}").trim_end())?;
-        } else {
-            writeln!(out, "# {}\n", plain(&self.title))?;
-            if self.confirmed_by_run {
-                writeln!(out, "**Confirmed by the run**: see its report there. For the reduced script:\n")?;
-            }
-            match self.not_confirmed.as_ref().and_then(Known::now) {
-                Some(refusal) => writeln!(out, "**Not confirmed**: {}.\n", refusal.reason)?,
-                None => {
-                    writeln!(out, "**Not tried**: the triage was stopped before its confirmation finished.\n")?;
-                }
-            }
-            write!(out, "{}{sections}", fenced("smt2", self.instance.trim_end()))?;
-        }
-        self.write_pattern(out)?;
-        self.write_variants(out)?;
-        if let Some(versions) = self.versions.as_ref().and_then(Known::now) {
-            writeln!(out, "\n## Other versions\n\n{}", versions.markdown().trim_end())?;
-        }
-        if let Some(place) = self.where_time_goes.as_ref().and_then(Known::now) {
-            writeln!(out, "\n{}", markdown::where_time_goes(place).trim_end())?;
-        }
-        if let Some(growth) = self.growth.as_ref().and_then(Known::now) {
-            writeln!(out, "\n{}", markdown::how_it_grows(growth).trim_end())?;
-        }
-        self.write_members(out, cause)
     }
 
     /// Whether the triage or a run has confirmed it.
@@ -199,33 +149,16 @@ impl Defect {
         match (&self.confirmed, &self.not_confirmed) {
             (None, _) if self.confirmed_by_run => "by the run",
             (None, None) => "not tried",
-            (Some(Known::Now(confirmed)), _) if confirmed.answered_after().is_some() && self.severity.class == 3 => {
-                "slower"
-            }
-            (Some(Known::Now(confirmed)), _) if confirmed.profile.seeds == 0 && self.severity.class == 3 => "confirmed",
-            _ => self.severity.label(),
+            (confirmed, _) => self.severity.label_by(now(confirmed.as_ref())),
         }
     }
 
-    fn write_variants(&self, out: &mut String) -> std::fmt::Result {
-        if self.variants.is_empty() {
-            return Ok(());
-        }
-        writeln!(out, "\n## Equivalent forms\n\n| form | answer | CPU |\n| --- | --- | ---: |")?;
-        for Variant { name, timed } in self.variants.iter().filter_map(Known::now) {
-            writeln!(out, "| {} | {} | {:.2} s |", plain_cell(name), timed.answer.name(), timed.cpu_seconds)?;
-        }
-        writeln!(out, "\nOne run each, {} s at most.", self.limit_seconds)
-    }
-
-    fn write_members(&self, out: &mut String, cause: Option<&CauseReport>) -> std::fmt::Result {
+    fn write_members(&self, out: &mut String) -> std::fmt::Result {
         if let Some(Like { number, because }) = &self.like {
             writeln!(out, "\n{LIKE}{number:03} ({because}).")?;
         }
         writeln!(out, "\n{FOUND_AS}\n")?;
-        if let Some(cause) = cause {
-            return self.write_witnesses(out, cause);
-        }
+
         if self.members.iter().filter(|member| member.reduced.is_some()).count() > 1 {
             let explained = if self.pattern.is_some() { ", or the pattern explains them" } else { "" };
             writeln!(out, "After reduction, all of them are equal up to names and literals{explained}.\n")?;
@@ -247,37 +180,30 @@ impl Defect {
         }
         Ok(())
     }
+}
 
-    fn write_witnesses(&self, out: &mut String, cause: &CauseReport) -> std::fmt::Result {
-        if self.members.len() > 1 {
-            writeln!(
-                out,
-                "The first is the one above. The others are in `witnesses/`, and were not confirmed one by one.\n"
-            )?;
-        }
-        writeln!(
-            out,
-            "| instance | bytes | reduced | certainty | why it belongs here |\n| --- | ---: | ---: | --- | --- |"
-        )?;
-        for (Member { name, found, reduced, unfinished, .. }, joined) in self.members.iter().zip(&cause.joined) {
-            let reduced = reduced.map_or_else(|| "-".to_owned(), |size| size.bytes.to_string());
-            let (name, so_far) = (plain_cell(name), if *unfinished { " so far" } else { "" });
-            writeln!(
-                out,
-                "| {name} | {} | {reduced}{so_far} | {} | {} |",
-                found.bytes, joined.certainty, joined.because
-            )?;
-        }
-        Ok(())
-    }
+fn now<T>(known: Option<&Known<T>>) -> Option<&T> {
+    known?.now()
+}
 
-    fn write_pattern(&self, out: &mut String) -> std::fmt::Result {
-        let Some(PatternReport { text, slow, tried, explains }) = &self.pattern else { return Ok(()) };
-        out.push_str(&known::section(text, *slow, *tried));
-        match explains {
-            0 => writeln!(out, "."),
-            1 => writeln!(out, ". It occurs in 1 further script."),
-            count => writeln!(out, ". It occurs in {count} further scripts."),
+impl From<DefectReport> for Defect {
+    fn from(report: DefectReport) -> Self {
+        Defect {
+            number: report.number,
+            title: report.title,
+            severity: report.severity,
+            instance: report.instance,
+            members: report.members,
+            pattern: report.pattern,
+            like: None,
+            confirmed: report.confirmed.map(Known::Now),
+            not_confirmed: report.not_confirmed.map(Known::Now),
+            confirmed_by_run: report.confirmed_by_run,
+            variants: report.variants.into_iter().map(Known::Now).collect(),
+            limit_seconds: report.limit_seconds,
+            versions: report.versions.map(Known::Now),
+            where_time_goes: report.where_time_goes.map(Known::Now),
+            growth: report.growth.map(Known::Now),
         }
     }
 }
@@ -287,7 +213,7 @@ pub(super) mod tests {
     use super::*;
 
     /// A defect that nobody tried to confirm, found as `name`.
-    pub(in crate::defects::triage) fn untried(number: usize, name: &str) -> Defect {
+    pub(crate) fn untried(number: usize, name: &str) -> Defect {
         let size = |bytes| Size { complexity: 3, tokens: 3, commands: 2, bytes };
         let member = Member {
             name: name.into(),

@@ -6,7 +6,7 @@ use std::fmt::{self, Write};
 use serde::{Deserialize, Serialize};
 
 use crate::defects::explain::Location;
-use crate::support::markdown::{code, fenced, plain};
+use crate::support::markdown::{cell, code, fenced, plain};
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
@@ -35,11 +35,16 @@ impl CauseReport {
     /// The sections on the cause and on where the solver is stuck.
     pub(super) fn markdown(&self) -> String {
         let stuck = self.location.as_ref().map(|location| format!("\n{}", location.markdown(true)));
-        format!("\n## Cause\n\n{}{}", self.explanation(), stuck.unwrap_or_default())
+        format!("## Cause\n\n{}{}", self.explanation(), stuck.unwrap_or_default())
+    }
+
+    /// The function in which the target loops, for a table.
+    pub(super) fn function_cell(&self) -> String {
+        self.function.as_ref().map_or_else(|| "-".to_owned(), |name| code(&cell(name)))
     }
 
     /// The cause in a paragraph, and the terms that show it.
-    pub(crate) fn explanation(&self) -> String {
+    pub(super) fn explanation(&self) -> String {
         let Self { summary, .. } = self;
         let mut cause = match () {
             () if self.known_limit => {

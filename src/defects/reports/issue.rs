@@ -2,12 +2,12 @@
 //!
 //! Only what was measured is said: a field that was not measured says that.
 
+mod of_list;
 mod regression;
 mod tracker;
 
 use std::fmt::Write;
 
-use super::report::Defect;
 use crate::defects::matrix::{Cell, Matrix};
 use crate::defects::oracle::candidate::Failing;
 use crate::defects::oracle::machine::Machine;
@@ -20,25 +20,23 @@ const MOST_INLINE: usize = 8 << 10;
 
 /// What an issue is made of.
 #[derive(Clone, Copy, Debug)]
-pub struct Issue<'a> {
-    /// The defect.
-    pub defect: &'a Defect,
-    /// Its evidence.
-    pub confirmed: &'a Confirmed,
-    /// Where that was measured.
-    pub machine: &'a Machine,
-    /// The target's family (`z3`, `cvc5`, …), which decides the form.
-    pub family: &'a str,
-    /// The logic that the instance's sorts call for, if it is known.
-    pub logic: Option<&'a str>,
-    /// What other solvers, and other versions of the target, made of it.
-    pub versions: Option<&'a Matrix>,
+pub(crate) struct Issue<'a> {
+    pub(crate) title: &'a str,
+    /// The reduced script, and its bytes before the reduction.
+    pub(crate) instance: &'a str,
+    pub(crate) found_bytes: Option<usize>,
+    pub(crate) confirmed: &'a Confirmed,
+    pub(crate) machine: &'a Machine,
+    /// The target's family, which decides the form.
+    pub(crate) family: &'a str,
+    pub(crate) logic: Option<&'a str>,
+    pub(crate) versions: Option<&'a Matrix>,
 }
 
 impl Issue<'_> {
     fn title(&self) -> String {
         let logic = self.logic.map(|logic| format!("{logic} ")).unwrap_or_default();
-        plain(&format!("{}; a {logic}script of {} bytes", self.defect.title, self.defect.instance.len()))
+        plain(&format!("{}; a {logic}script of {} bytes", self.title, self.instance.len()))
     }
 
     /// What happens, and how sure it is.
@@ -77,9 +75,9 @@ impl Issue<'_> {
     }
 
     fn input(&self) -> String {
-        let instance = self.defect.instance.trim_end();
+        let instance = self.instance.trim_end();
         if instance.len() > MOST_INLINE {
-            return format!("Attached: `reduced.smt2` ({} bytes).", self.defect.instance.len());
+            return format!("Attached: `reduced.smt2` ({} bytes).", self.instance.len());
         }
         fenced("smt2", instance).trim_end().to_owned()
     }
@@ -109,8 +107,8 @@ impl Issue<'_> {
 
     /// What it was reduced from, and what other versions make of it.
     fn context(&self) -> String {
-        let mut text = match self.defect.members.first().map(|member| member.found.bytes) {
-            Some(bytes) if bytes > self.defect.instance.len() => format!("Reduced from {bytes} bytes."),
+        let mut text = match self.found_bytes {
+            Some(bytes) if bytes > self.instance.len() => format!("Reduced from {bytes} bytes."),
             _ => "No smaller script was found that shows this.".to_owned(),
         };
         let others: Vec<_> =
@@ -149,7 +147,6 @@ mod tests {
 
     use super::*;
     use crate::defects::matrix::{Measure, Row, Verdict};
-    use crate::defects::triage::report::tests::untried;
 
     fn confirmed(target: &str) -> Confirmed {
         let run = |step: serde_json::Value, solver: &str, result: &str, seconds: f64| {
@@ -185,12 +182,20 @@ mod tests {
 
     /// The text of an issue on a defect of `target`.
     pub(super) fn issue(target: &str, family: &str, versions: Option<&Matrix>) -> String {
-        let mut defect = untried(1, "001");
-        defect.title = format!("{target} gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s");
+        let title = format!("{target} gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s");
         let machine = Machine { processor: "A".to_owned(), cores: 2, system: "Debian 12".to_owned() };
         let confirmed = confirmed(target);
-        Issue { defect: &defect, confirmed: &confirmed, machine: &machine, family, logic: Some("QF_BV"), versions }
-            .markdown()
+        let issue = Issue {
+            title: &title,
+            instance: "(assert true)\n",
+            found_bytes: Some(443),
+            confirmed: &confirmed,
+            machine: &machine,
+            family,
+            logic: Some("QF_BV"),
+            versions,
+        };
+        issue.markdown(&issue.history(None))
     }
 
     /// What versions made of it: CPU seconds where they answer.

@@ -3,12 +3,12 @@
 use std::cell::OnceCell;
 use std::time::Duration;
 
-use crate::defects::known::{Lesson, Modulo, Pattern, Trial, learn};
+use crate::defects::known::{Lesson, Trial, learn};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::Prover;
+use crate::defects::reduce::Plan;
 use crate::defects::reduce::property::{Meter, Slow, SlowSettings};
 use crate::defects::reduce::strategy::{Freedom, Strategy};
-use crate::defects::reduce::{Plan, Reduction, reduce};
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
@@ -71,38 +71,8 @@ impl Cores<'_> {
         }
     }
 
-    /// Reduces a script so that none of these patterns occurs in what is left, from where an earlier reduction was stopped if
-    /// what that left is slow too; `Err` inside says why the script is not slow.
-    ///
-    /// # Errors
-    /// [`OracleError`]
-    pub fn reduced(
-        &self,
-        script: &Script,
-        known: &[Pattern],
-        started: Option<&Script>,
-    ) -> Result<Result<Reduction, String>, OracleError> {
-        let slow = self.slow();
-        let property = Modulo { property: &slow, known };
-        let plan = self.plan();
-        for script in started.into_iter().chain([script]) {
-            if let Some(reduction) = reduce(script, &property, &plan, &|_, _, _| {}, self.interrupt)? {
-                return Ok(Ok(reduction));
-            }
-        }
-        Ok(Err(slow.lack(script, self.interrupt)?))
-    }
-
-    /// The pattern of a core, which gets this name; none if none is slow on half of the fresh scripts with it. If it is only to
-    /// explain `others`, it is none if it occurs in none of them.
-    ///
-    /// # Errors
-    /// [`OracleError`]; [`OracleError::Interrupted`] if there is no more time, too.
-    pub fn learned(&self, core: &Script, name: &str, others: Option<&[&Script]>) -> Result<Option<Trial>, OracleError> {
-        self.learned_by(&self.slow(), core, name, others)
-    }
-
-    /// The same with the looks of this property.
+    /// The pattern of a core, which gets this name; `None` if none is slow on half of the fresh scripts with it. If it is only to
+    /// explain `others`, it must occur in one of them.
     pub(crate) fn learned_by(
         &self,
         slow: &Slow<'_>,

@@ -1,12 +1,11 @@
-//! Both answers as sections of a defect's report, in Markdown.
+//! The sections of a report that say where the time goes and how it grows.
 
 use std::fmt::Write;
 
-use super::fit::{Fit, Form, Law};
-use super::growth::{Along, Growth, Measured, NOISE_SECONDS};
-use super::hot::{Hot, RunTotals};
-use super::rank::{HotFunction, Ranking};
-use super::{Explanation, WhereTime};
+use crate::defects::explain::growth::NOISE_SECONDS;
+use crate::defects::explain::{
+    Along, Explanation, Fit, Form, Growth, Hot, HotFunction, Law, Measured, Ranking, RunTotals, WhereTime,
+};
 use crate::support::markdown::cell;
 
 impl Explanation {

@@ -41,6 +41,15 @@ impl Severity {
         }
     }
 
+    /// The same, where the confirmation tells the defects of the highest class apart.
+    pub(crate) fn label_by(&self, confirmed: Option<&Confirmed>) -> &'static str {
+        match confirmed.filter(|_| self.class == 3) {
+            Some(confirmed) if confirmed.answered_after().is_some() => "slower",
+            Some(confirmed) if confirmed.profile.seeds == 0 => "confirmed",
+            _ => self.label(),
+        }
+    }
+
     /// What is sorted by: smaller keys are worse defects. Ratios count by their power of ten: they are bounds.
     pub fn key(&self) -> impl Ord + use<> {
         let tens = if self.ratio > 0.0 { self.ratio.log10().floor() as i64 } else { i64::MIN };

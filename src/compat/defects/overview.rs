@@ -1,16 +1,17 @@
-//! What a triage comes to: the list of all defects (`triage.md`), and the same for programs (`triage.json`).
+//! The released list of defects, which has no causes.
 
 use std::fmt::{self, Write};
 
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
-use super::cause::CauseReport;
-use super::expenses::{Expense, told};
 use super::report::{Defect, Like};
-use super::severity::Severity;
+use crate::defects::reports::List;
+use crate::defects::reports::expenses::Expense;
+use crate::defects::reports::list::write_ending;
+use crate::defects::reports::severity::Severity;
+pub use crate::defects::reports::{Conditions, Dropped, Reason, Stopped};
 use crate::smt::smtlib::printer::assertions_in_brief;
-use crate::support::markdown::{cell, code, plain};
-use crate::support::number::counted;
+use crate::support::markdown::{cell, code};
 
 /// The result of a triage: `triage.json`.
 #[derive(Debug, Default, Serialize)]
@@ -33,99 +34,11 @@ pub struct Triage {
     pub spent: Vec<Expense>,
 }
 
-/// What a triage finds out something with: under others, it is something else.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Conditions {
-    /// The target, with its version.
-    pub target: String,
-    /// The reference, with its version.
-    pub reference: String,
-    /// CPU time in which the target must fail to answer.
-    pub limit_seconds: f64,
-    /// CPU time of the runs that confirm.
-    pub confirm_limit_seconds: f64,
-    /// What was known beforehand: patterns, and the files of reduced scripts that have none.
-    #[serde(default)]
-    pub known: Vec<String>,
-}
-
-/// An instance that is in no defect.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-pub struct Dropped {
-    /// Its name.
-    pub instance: String,
-    /// Why.
-    pub reason: Reason,
-    /// Whether a run has confirmed it.
-    pub confirmed_by_run: bool,
-}
-
-/// Why an instance is in no defect.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Reason {
-    /// The triage was stopped before its turn.
-    NotTried(Stopped),
-    /// It is the same script as the instance of this name.
-    SameAs(String),
-    /// It cannot be read, or is not slow.
-    Unfit(String),
-    /// The program itself failed on it.
-    Internal(String),
-}
-
-/// What stopped a triage.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, serde::Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Stopped {
-    /// The user.
-    Interrupted,
-    /// Its budget, or the time by which it had to end.
-    Budget,
-}
-
-impl Stopped {
-    /// What happened, as the end of a sentence.
-    fn told(self) -> &'static str {
-        match self {
-            Stopped::Interrupted => "the triage was interrupted",
-            Stopped::Budget => "the budget was used up",
-        }
-    }
-
-    /// What the list ends with: how a triage that was stopped goes on.
-    fn advice(self) -> &'static str {
-        match self {
-            Stopped::Interrupted => {
-                "Interrupted: run `mulstringfuzz triage` with the same inputs, options and `--out` to continue. Partial \
-                 reductions are saved."
-            }
-            Stopped::Budget => {
-                "The budget is used up: `mulstringfuzz triage INPUT --out TRIAGE_FOLDER --budget 5m` continues. \
-                 Partial reductions are saved."
-            }
-        }
-    }
-}
-
-impl Reason {
-    /// What the text of one begins with that was not tried.
-    pub const NOT_TRIED: &str = "not tried";
-}
-
-impl fmt::Display for Reason {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Reason::NotTried(stopped) => write!(f, "{}: {}", Self::NOT_TRIED, stopped.told()),
-            Reason::SameAs(other) => write!(f, "the same as {other}"),
-            Reason::Unfit(reason) => f.write_str(reason),
-            Reason::Internal(message) => write!(f, "internal error: {message}"),
-        }
-    }
-}
-
-impl Serialize for Reason {
-    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(self)
+impl From<List> for Triage {
+    fn from(list: List) -> Self {
+        let List { instances, defects, dropped, stopped, conditions, solver_seconds, taken_over, spent, .. } = list;
+        let (defects, conditions) = (defects.into_iter().map(Defect::from).collect(), Some(conditions));
+        Triage { instances, defects, dropped, stopped, conditions, solver_seconds, taken_over, spent }
     }
 }
 
@@ -152,33 +65,25 @@ impl Triage {
 
     /// The list: `triage.md`.
     pub fn markdown(&self) -> String {
-        self.markdown_with(&[])
-    }
-
-    /// The same with the cause of each defect.
-    pub(crate) fn markdown_with(&self, causes: &[CauseReport]) -> String {
         let mut out = String::new();
         // A string cannot fail to be written to.
-        let _ = self.write(&mut out, causes);
+        let _ = self.write(&mut out);
         out
     }
 
-    fn write(&self, out: &mut String, causes: &[CauseReport]) -> fmt::Result {
-        writeln!(out, "# {}\n", if causes.is_empty() { self.heading() } else { self.verdict() })?;
-        if !causes.is_empty() {
-            writeln!(out, "| defect | class | times slower | instances | cause | stuck in | assertions |")?;
-            writeln!(out, "| ---: | --- | ---: | ---: | --- | --- | --- |")?;
-        } else if !self.defects.is_empty() {
+    fn write(&self, out: &mut String) -> fmt::Result {
+        writeln!(out, "# {}\n", self.heading())?;
+        if !self.defects.is_empty() {
             writeln!(
                 out,
                 "| defect | class | times slower | complexity | bytes | instances | probably | assertions |"
             )?;
             writeln!(out, "| ---: | --- | ---: | ---: | ---: | ---: | --- | --- |")?;
         }
-        for (index, defect) in self.defects.iter().enumerate() {
-            write_row(out, defect, causes.get(index))?;
+        for defect in &self.defects {
+            write_row(out, defect)?;
         }
-        if causes.is_empty() && self.defects.iter().any(|defect| defect.severity.members > 1) {
+        if self.defects.iter().any(|defect| defect.severity.members > 1) {
             writeln!(
                 out,
                 "\nThe instances of one defect are equal up to names and literals when reduced, or its pattern explains them."
@@ -189,30 +94,7 @@ impl Triage {
                 writeln!(out, "\n{number:03} is probably the same as {other:03} ({because}).")?;
             }
         }
-        if self.taken_over > 0 {
-            let (noun, verb) = if self.taken_over == 1 { ("defect", "is") } else { ("defects", "are") };
-            writeln!(out, "\n{} {noun} {verb} unchanged from an earlier triage.", self.taken_over)?;
-        }
-        self.write_dropped(out)?;
-        if let Some(spent) = told(&self.spent) {
-            writeln!(out, "\n{spent}")?;
-        }
-        if let Some(stopped) = self.stopped {
-            writeln!(out, "\n{}", stopped.advice())?;
-        }
-        Ok(())
-    }
-
-    /// The heading with one count: only a confirmed cause is a defect.
-    fn verdict(&self) -> String {
-        let (confirmed, all) = (self.confirmed(), self.defects.len());
-        let mut told =
-            format!("{} in {}: ", counted(confirmed, "distinct defect"), counted(self.instances, "instance"));
-        let _ = write!(told, "{confirmed} confirmed");
-        if all > confirmed {
-            let _ = write!(told, ", {} not confirmed", counted(all - confirmed, "possible cause"));
-        }
-        told + if self.stopped.is_some() { " (not finished)" } else { "" }
+        write_ending(out, self.taken_over, &self.dropped, &self.spent, self.stopped)
     }
 
     /// `2 distinct defects in 3 instances: 1 confirmed, 1 probably the same as an earlier one`.
@@ -242,41 +124,13 @@ impl Triage {
         }
         told[..1].to_uppercase() + &told[1..]
     }
-
-    /// One line for each, but only one for all that were not tried and that no run has confirmed.
-    fn write_dropped(&self, out: &mut String) -> fmt::Result {
-        let (untried, others): (Vec<&Dropped>, Vec<&Dropped>) = self
-            .dropped
-            .iter()
-            .partition(|dropped| matches!(dropped.reason, Reason::NotTried(_)) && !dropped.confirmed_by_run);
-        if !self.dropped.is_empty() {
-            writeln!(out, "\nNot listed above:\n")?;
-        }
-        for Dropped { instance, reason, confirmed_by_run } in others {
-            let confirmed = if *confirmed_by_run { "confirmed by the run, but here " } else { "" };
-            writeln!(out, "- {}: {confirmed}{}", plain(instance), plain(&reason.to_string()))?;
-        }
-        for stopped in [Stopped::Interrupted, Stopped::Budget] {
-            let count = untried.iter().filter(|dropped| dropped.reason == Reason::NotTried(stopped)).count();
-            let verb = if count == 1 { "was" } else { "were" };
-            if count > 0 {
-                writeln!(out, "- {count} more {verb} not tried: {}", stopped.told())?;
-            }
-        }
-        Ok(())
-    }
 }
 
-fn write_row(out: &mut String, defect: &Defect, cause: Option<&CauseReport>) -> fmt::Result {
+fn write_row(out: &mut String, defect: &Defect) -> fmt::Result {
     let Severity { ratio, complexity, members, .. } = defect.severity;
     let times = if ratio > 0.0 { format!("> {ratio:.0}") } else { "-".to_owned() };
     let like = defect.like.as_ref().map_or_else(|| "-".to_owned(), |like| format!("{:03}", like.number));
     let line = code(&cell(&assertions_in_brief(&defect.instance)));
-    if let Some(CauseReport { summary, function, .. }) = cause {
-        let (number, class) = (defect.number, defect.label());
-        let function = function.as_ref().map_or_else(|| "-".to_owned(), |name| code(&cell(name)));
-        return writeln!(out, "| {number:03} | {class} | {times} | {members} | {summary} | {function} | {line} |");
-    }
     writeln!(
         out,
         "| {:03} | {} | {times} | {complexity} | {} | {members} | {like} | {line} |",

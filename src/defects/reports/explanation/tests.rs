@@ -1,9 +1,9 @@
 //! Tests of the sections: what a reader is told in each case.
 
 use super::*;
+use crate::defects::explain::Dimension;
 use crate::defects::explain::growth::Point;
-use crate::defects::explain::rank::{HotLine, Ranking};
-use crate::defects::explain::scaling::Dimension;
+use crate::defects::explain::{HotLine, Ranking};
 
 fn hot(fast: Option<RunTotals>) -> Hot {
     let function = |name: &str, fast, ratio| HotFunction {

@@ -1,0 +1,72 @@
+//! Which defects of earlier runs are fixed now, and which fail again.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::test::{self, Test};
+use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::store::{Dismissal, Fact, Session, Store};
+use crate::smt::smtlib::script::Script;
+use crate::solvers::solver::process::Interrupt;
+
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct KnownDefect {
+    pub(crate) cause: String,
+    /// Whether the target answers all its witnesses now, and does not contradict the reference.
+    pub(crate) fixed: bool,
+    /// Whether it was fixed in the run before, and fails again.
+    #[serde(default)]
+    pub(crate) returned: bool,
+    /// How many runs have tried it. The record with the most is the latest.
+    #[serde(default)]
+    pub(crate) checks: u32,
+}
+
+/// Tries the known defects of a store on the target, and says what became of each. `before` has the last results.
+/// This run does not pass a fixed one on to later runs.
+pub(crate) fn recheck(
+    before: &BTreeMap<String, KnownDefect>,
+    store: &mut Store,
+    session: &Session,
+    interrupt: &Interrupt,
+) -> anyhow::Result<BTreeMap<String, KnownDefect>> {
+    let mut witnesses = BTreeMap::<String, Vec<usize>>::new();
+    for (id, entry) in store.entries().iter().enumerate().filter(|(_, it)| it.found.name.starts_with("defect ")) {
+        witnesses.entry(entry.found.name.clone()).or_default().push(id);
+    }
+    let mut now = BTreeMap::new();
+    for (name, ids) in witnesses {
+        let mut entries = ids.iter().map(|&id| &store.entries()[id]);
+        let cause = entries
+            .clone()
+            .filter_map(|it| it.signature())
+            .min_by_key(|it| it.vagueness())
+            .map(|it| it.key().to_string())
+            .unwrap_or_default();
+        let (was_fixed, checks) = before.get(&name).map_or((false, 0), |it| (it.fixed, it.checks));
+        let fixed = entries.try_fold(true, |fixed, entry| {
+            anyhow::Ok(fixed && passes(entry.script(), was_fixed, session, interrupt)?)
+        })?;
+        for id in ids.into_iter().filter(|_| fixed) {
+            store.note(id, Fact::Dismissed(Dismissal::Answered));
+        }
+        now.insert(name, KnownDefect { cause, fixed, returned: was_fixed && !fixed, checks: checks + 1 });
+    }
+    Ok(now)
+}
+
+/// Whether the target passes a witness. In doubt a defect keeps its state, so that noise or a wrong reference fails no run.
+fn passes(script: &Script, was_fixed: bool, session: &Session, interrupt: &Interrupt) -> anyhow::Result<bool> {
+    let limit = if was_fixed { session.limit() } else { session.short_limit() };
+    let mut test =
+        Test { script: script.clone(), expected: vec![None; script.queries().count()], limit, ..Test::default() };
+    if !was_fixed {
+        let reply = session.references.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
+        test.expected = reply.answers(script).into_iter().map(|it| it.is_solved().then_some(it)).collect();
+    }
+    Ok(match test.run(&session.target, interrupt)?.outcome {
+        test::Outcome::Error => was_fixed,
+        outcome => outcome == test::Outcome::Pass,
+    })
+}

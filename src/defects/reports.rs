@@ -1,0 +1,22 @@
+//! What people and programs read of candidates and defects: reports, lists and the texts of issues. It runs no solver and writes no file.
+//!
+//! A [`DefectReport`] has all that is known of one defect. It is `report.json`, and [`markdown`] makes `report.md` of it.
+
+pub mod benchexec;
+pub(crate) mod candidate;
+mod cause;
+mod defect;
+pub(crate) mod evidence;
+pub(crate) mod expenses;
+pub mod explanation;
+pub(crate) mod issue;
+pub(crate) mod list;
+pub(crate) mod markdown;
+pub mod severity;
+
+pub use candidate::{DefectRecord, DefectState};
+pub(crate) use cause::{CauseReport, Certainty, Culprit, Joined};
+pub(crate) use defect::{DefectReport, Evidence};
+pub use defect::{Member, PatternReport};
+pub use list::{Conditions, Dropped, Reason, Stopped};
+pub(crate) use list::{List, Target};

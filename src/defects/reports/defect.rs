@@ -1,0 +1,116 @@
+//! All that is known of one defect.
+
+use serde::{Deserialize, Serialize};
+
+use super::CauseReport;
+use super::severity::Severity;
+use crate::defects::explain::variants::Variant;
+use crate::defects::explain::{Growth, WhereTime};
+use crate::defects::matrix::Matrix;
+use crate::defects::oracle::evidence::{Inputs, Instance};
+use crate::defects::oracle::performance::{Confirmed, NotConfirmed};
+use crate::defects::reduce::size::Size;
+
+/// The fields are the keys of `report.json`, and of each defect in `triage.json`.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct DefectReport {
+    /// It stays once the defect is confirmed.
+    pub(crate) number: usize,
+    pub(crate) title: String,
+    pub(crate) severity: Severity,
+    /// The reduced script as the target reads it.
+    pub(crate) instance: String,
+    /// The scripts with this cause, the reported one first.
+    pub(crate) members: Vec<Member>,
+    pub(crate) cause: CauseReport,
+    pub(crate) pattern: Option<PatternReport>,
+    /// Always null, because the scripts of one cause are one defect.
+    pub(crate) like: (),
+    pub(crate) confirmed: Option<Confirmed>,
+    pub(crate) kind: Option<&'static str>,
+    pub(crate) answer_verified: Option<bool>,
+    pub(crate) not_confirmed: Option<NotConfirmed>,
+    /// Whether a run has confirmed one of the members.
+    pub(crate) confirmed_by_run: bool,
+    pub(crate) variants: Vec<Variant>,
+    /// The limit of the variants' runs.
+    pub(crate) limit_seconds: f64,
+    pub(crate) versions: Option<Matrix>,
+    /// As `explain --json` has it.
+    pub(crate) stuck: Option<serde_json::Value>,
+    pub(crate) where_time_goes: Option<WhereTime>,
+    pub(crate) growth: Option<Growth>,
+    /// Of a confirmed defect.
+    #[serde(skip)]
+    pub(crate) evidence: Option<Evidence>,
+    /// The script before its reduction.
+    #[serde(skip)]
+    pub(crate) as_found: Instance,
+    /// The logic that the script's sorts call for.
+    #[serde(skip)]
+    pub(crate) logic: Option<&'static str>,
+    /// The members' entries in the store.
+    #[serde(skip)]
+    pub(crate) ids: Vec<usize>,
+}
+
+/// What a report shows of a confirmation, beside its runs.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(untagged)]
+pub(crate) enum Evidence {
+    Inputs(Box<Inputs>),
+    /// The text of an older release or of a library user, which is shown as it is.
+    Markdown(String),
+}
+
+impl Default for Evidence {
+    fn default() -> Self {
+        Evidence::Markdown(String::new())
+    }
+}
+
+/// A raw instance that is this defect.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Member {
+    /// Its name: the file's, or the number that the run gave it.
+    pub name: String,
+    /// Its file.
+    pub path: String,
+    /// Its size as it was found.
+    pub found: Size,
+    /// Its size after reduction; none if it was not reduced, because the defect's pattern explains it.
+    pub reduced: Option<Size>,
+    /// Whether the reduction was stopped before its end.
+    pub unfinished: bool,
+    /// Its reduced form, in the target's dialect.
+    pub text: Option<String>,
+}
+
+/// The pattern of a defect.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct PatternReport {
+    /// The pattern as `--known` reads it.
+    pub text: String,
+    /// Of the fresh scripts with it that were tried, those on which the target is slow.
+    pub slow: u32,
+    /// Fresh scripts with it that were tried.
+    pub tried: u32,
+    /// Members that were not reduced, and have it in the part that they need to be slow.
+    pub explains: usize,
+}
+
+impl DefectReport {
+    /// Whether the triage or a run has confirmed it.
+    pub(crate) fn is_confirmed(&self) -> bool {
+        self.confirmed.is_some() || self.confirmed_by_run
+    }
+
+    /// The word for what is known of it: its class, or that only a run has confirmed it, or that nobody tried.
+    pub(super) fn label(&self) -> &'static str {
+        match (&self.confirmed, &self.not_confirmed) {
+            (None, _) if self.confirmed_by_run => "by the run",
+            (None, None) => "not tried",
+            (confirmed, _) => self.severity.label_by(confirmed.as_ref()),
+        }
+    }
+}

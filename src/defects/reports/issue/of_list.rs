@@ -1,0 +1,61 @@
+//! The text of an issue for each confirmed defect, and one for all: maintainers want a fuzzer's findings gathered.
+
+use std::fmt::Write;
+
+use super::Issue;
+use crate::defects::reports::{DefectReport, List};
+use crate::support::markdown::{cell, plain};
+use crate::support::number::counted;
+
+struct Text {
+    markdown: String,
+    is_regression: bool,
+}
+
+impl List {
+    /// `issue.md` of one of the defects; `None` without the runs of a confirmation.
+    pub(crate) fn issue(&self, defect: &DefectReport) -> Option<String> {
+        let location = defect.cause.function.as_ref().and(defect.cause.location.as_ref());
+        let stuck = location.map(|it| format!("\n#{}", it.markdown(false)));
+        Some(self.text(defect)?.markdown + &stuck.unwrap_or_default())
+    }
+
+    /// One issue with each cause once, regressions first. Known limits are left out. `None` if nothing remains.
+    pub(crate) fn combined_issue(&self) -> Option<String> {
+        let reportable = self.defects.iter().filter(|defect| !defect.cause.known_limit);
+        let mut texts: Vec<_> = reportable.filter_map(|defect| Some((defect, self.text(defect)?))).collect();
+        texts.sort_by_key(|(_, text)| !text.is_regression);
+        let (target, defects) = (plain(&self.conditions.target), counted(texts.len(), "performance defect"));
+        let mut table = format!(
+            "{target}: {defects} found by fuzzing\n\n| defect | regression | cause | stuck in |\n| --- | --- | --- | --- |\n"
+        );
+        let mut sections = String::new();
+        for (DefectReport { number, cause, .. }, Text { markdown, is_regression }) in &texts {
+            let regression = if *is_regression { "yes" } else { "not known" };
+            let _ = writeln!(
+                table,
+                "| {number:03} | {regression} | {} | {} |",
+                cell(&cause.summary),
+                cause.function_cell()
+            );
+            let _ = writeln!(sections, "\n## {number:03}: {}", markdown.trim_end());
+        }
+        (!texts.is_empty()).then(|| table + &sections)
+    }
+
+    fn text(&self, defect: &DefectReport) -> Option<Text> {
+        let issue = Issue {
+            title: &defect.title,
+            instance: &defect.instance,
+            found_bytes: defect.members.first().map(|member| member.found.bytes),
+            confirmed: defect.confirmed.as_ref()?,
+            machine: &self.target.machine,
+            family: &self.target.family,
+            logic: defect.logic,
+            versions: defect.versions.as_ref(),
+        };
+        let history = issue.history(self.target.has_versions.then_some(&self.conditions.reference));
+        let markdown = issue.markdown(&history) + "\n### Cause\n\n" + &defect.cause.explanation();
+        Some(Text { markdown, is_regression: history.is_regression() || defect.cause.culprit.is_some() })
+    }
+}

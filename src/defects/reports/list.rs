@@ -1,0 +1,229 @@
+//! The list of all defects: `triage.md`, and for programs `triage.json`.
+
+use std::fmt::{self, Write};
+
+use serde::{Deserialize, Serialize};
+
+use super::DefectReport;
+use super::expenses::{Expense, told};
+use super::severity::Severity;
+use crate::defects::oracle::machine::Machine;
+use crate::smt::smtlib::printer::assertions_in_brief;
+use crate::support::markdown::{cell, code, plain};
+use crate::support::number::counted;
+
+/// The fields are the keys of `triage.json`.
+#[derive(Debug, Serialize)]
+pub(crate) struct List {
+    /// The version of this program.
+    pub(crate) program: &'static str,
+    pub(crate) instances: usize,
+    /// The worst first.
+    pub(crate) defects: Vec<DefectReport>,
+    /// The instances that are in none of them.
+    pub(crate) dropped: Vec<Dropped>,
+    /// Why steps are left, if any are.
+    pub(crate) stopped: Option<Stopped>,
+    pub(crate) conditions: Conditions,
+    pub(crate) solver_seconds: f64,
+    /// How many of the defects are as an earlier triage left them.
+    pub(crate) taken_over: usize,
+    pub(crate) spent: Vec<Expense>,
+    #[serde(skip)]
+    pub(crate) target: Target,
+}
+
+/// What the text of an issue says of the target.
+#[derive(Debug)]
+pub(crate) struct Target {
+    pub(crate) family: String,
+    /// Whether the reference is another version or build of it.
+    pub(crate) has_versions: bool,
+    pub(crate) machine: Machine,
+}
+
+/// What a triage finds out something with: under others, it is something else.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Conditions {
+    /// The target, with its version.
+    pub target: String,
+    /// The reference, with its version.
+    pub reference: String,
+    /// CPU time in which the target must fail to answer.
+    pub limit_seconds: f64,
+    /// CPU time of the runs that confirm.
+    pub confirm_limit_seconds: f64,
+    /// What was known beforehand: patterns, and the files of reduced scripts that have none.
+    #[serde(default)]
+    pub known: Vec<String>,
+}
+
+/// An instance that is in no defect.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+pub struct Dropped {
+    /// Its name.
+    pub instance: String,
+    /// Why.
+    pub reason: Reason,
+    /// Whether a run has confirmed it.
+    pub confirmed_by_run: bool,
+}
+
+/// Why an instance is in no defect.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Reason {
+    /// The triage was stopped before its turn.
+    NotTried(Stopped),
+    /// It is the same script as the instance of this name.
+    SameAs(String),
+    /// It cannot be read, or is not slow.
+    Unfit(String),
+    /// The program itself failed on it.
+    Internal(String),
+}
+
+/// What stopped a triage.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, serde::Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Stopped {
+    /// The user.
+    Interrupted,
+    /// Its budget, or the time by which it had to end.
+    Budget,
+}
+
+impl Stopped {
+    /// What happened, as the end of a sentence.
+    fn told(self) -> &'static str {
+        match self {
+            Stopped::Interrupted => "the triage was interrupted",
+            Stopped::Budget => "the budget was used up",
+        }
+    }
+
+    /// What the list ends with: how a triage that was stopped goes on.
+    fn advice(self) -> &'static str {
+        match self {
+            Stopped::Interrupted => {
+                "Interrupted: run `mulstringfuzz triage` with the same inputs, options and `--out` to continue. Partial \
+                 reductions are saved."
+            }
+            Stopped::Budget => {
+                "The budget is used up: `mulstringfuzz triage INPUT --out TRIAGE_FOLDER --budget 5m` continues. \
+                 Partial reductions are saved."
+            }
+        }
+    }
+}
+
+impl Reason {
+    /// What the text of one begins with that was not tried.
+    pub const NOT_TRIED: &str = "not tried";
+}
+
+impl fmt::Display for Reason {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Reason::NotTried(stopped) => write!(f, "{}: {}", Self::NOT_TRIED, stopped.told()),
+            Reason::SameAs(other) => write!(f, "the same as {other}"),
+            Reason::Unfit(reason) => f.write_str(reason),
+            Reason::Internal(message) => write!(f, "internal error: {message}"),
+        }
+    }
+}
+
+impl Serialize for Reason {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}
+
+impl List {
+    /// How many defects are confirmed, by this triage or by the runs that found them.
+    pub(crate) fn confirmed(&self) -> usize {
+        self.defects.iter().filter(|defect| defect.is_confirmed()).count()
+    }
+
+    pub(crate) fn json(&self) -> String {
+        serde_json::to_string_pretty(self).unwrap_or_default()
+    }
+
+    pub(crate) fn markdown(&self) -> String {
+        let unfinished = if self.stopped.is_some() { " (not finished)" } else { "" };
+        let mut out = format!("# {}{unfinished}\n\n", self.heading());
+        if !self.defects.is_empty() {
+            out += "| defect | class | times slower | instances | cause | stuck in | assertions |\n";
+            out += "| ---: | --- | ---: | ---: | --- | --- | --- |\n";
+        }
+        out.extend(self.defects.iter().map(row));
+        // A string cannot fail to be written to.
+        let _ = write_ending(&mut out, self.taken_over, &self.dropped, &self.spent, self.stopped);
+        out
+    }
+
+    /// Only a confirmed cause counts as a defect.
+    fn heading(&self) -> String {
+        let (confirmed, all, instances) = (self.confirmed(), self.defects.len(), counted(self.instances, "instance"));
+        if all == 0 {
+            return format!("No distinct defect in {instances}");
+        }
+        let others =
+            (all > confirmed).then(|| format!(", {} not confirmed", counted(all - confirmed, "possible cause")));
+        format!(
+            "{} in {instances}: {confirmed} confirmed{}",
+            counted(confirmed, "distinct defect"),
+            others.unwrap_or_default()
+        )
+    }
+}
+
+fn row(defect: &DefectReport) -> String {
+    let (Severity { ratio, members, .. }, cause) = (&defect.severity, &defect.cause);
+    let times = if *ratio > 0.0 { format!("> {ratio:.0}") } else { "-".to_owned() };
+    let (number, class, summary, function) = (defect.number, defect.label(), &cause.summary, cause.function_cell());
+    let line = code(&cell(&assertions_in_brief(&defect.instance)));
+    format!("| {number:03} | {class} | {times} | {members} | {summary} | {function} | {line} |\n")
+}
+
+/// What follows the table.
+pub(crate) fn write_ending(
+    out: &mut String,
+    taken_over: usize,
+    dropped: &[Dropped],
+    spent: &[Expense],
+    stopped: Option<Stopped>,
+) -> fmt::Result {
+    if taken_over > 0 {
+        let (noun, verb) = if taken_over == 1 { ("defect", "is") } else { ("defects", "are") };
+        writeln!(out, "\n{} {noun} {verb} unchanged from an earlier triage.", taken_over)?;
+    }
+    write_dropped(out, dropped)?;
+    if let Some(spent) = told(spent) {
+        writeln!(out, "\n{spent}")?;
+    }
+    if let Some(stopped) = stopped {
+        writeln!(out, "\n{}", stopped.advice())?;
+    }
+    Ok(())
+}
+
+/// One line for each, but only one for all that were not tried and that no run has confirmed.
+fn write_dropped(out: &mut String, dropped: &[Dropped]) -> fmt::Result {
+    let (untried, others): (Vec<&Dropped>, Vec<&Dropped>) =
+        dropped.iter().partition(|dropped| matches!(dropped.reason, Reason::NotTried(_)) && !dropped.confirmed_by_run);
+    if !dropped.is_empty() {
+        writeln!(out, "\nNot listed above:\n")?;
+    }
+    for Dropped { instance, reason, confirmed_by_run } in others {
+        let confirmed = if *confirmed_by_run { "confirmed by the run, but here " } else { "" };
+        writeln!(out, "- {}: {confirmed}{}", plain(instance), plain(&reason.to_string()))?;
+    }
+    for stopped in [Stopped::Interrupted, Stopped::Budget] {
+        let count = untried.iter().filter(|dropped| dropped.reason == Reason::NotTried(stopped)).count();
+        let verb = if count == 1 { "was" } else { "were" };
+        if count > 0 {
+            writeln!(out, "- {count} more {verb} not tried: {}", stopped.told())?;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,100 @@
+//! `report.md` of a defect: which sections it has, and in which order.
+
+use std::fmt::{self, Write};
+
+use super::explanation::{how_it_grows, where_time_goes};
+use super::{DefectReport, Evidence, Member, PatternReport, evidence};
+use crate::defects::explain::variants::Variant;
+use crate::defects::explain::{Growth, WhereTime};
+use crate::defects::known;
+use crate::defects::matrix::Matrix;
+use crate::defects::oracle::performance::NotConfirmed;
+use crate::support::markdown::{fenced, plain, plain_cell};
+
+/// A script as it was found is shown up to this many bytes. It lies beside the report in any case.
+const MOST_SHOWN: usize = 4096;
+
+impl DefectReport {
+    pub(crate) fn markdown(&self) -> String {
+        let cause = self.cause.markdown();
+        let mut out = match (&self.evidence, &self.confirmed) {
+            (Some(Evidence::Inputs(inputs)), Some(confirmed)) => evidence::markdown(confirmed, inputs, Some(&cause)),
+            (Some(Evidence::Markdown(text)), _) => format!("{}\n\n{cause}", text.trim_end()),
+            _ => {
+                let head = unconfirmed(&self.title, self.confirmed_by_run, self.not_confirmed.as_ref(), &self.instance);
+                format!("{head}\n{cause}")
+            }
+        };
+        out.extend(self.pattern.as_ref().map(pattern));
+        out.extend((!self.variants.is_empty()).then(|| variants(self.variants.iter(), self.limit_seconds)));
+        out += &explanations(self.versions.as_ref(), self.where_time_goes.as_ref(), self.growth.as_ref());
+        // A string cannot fail to be written to.
+        let _ = self.write_members(&mut out);
+        if self.as_found.text != self.instance && self.as_found.text.len() <= MOST_SHOWN {
+            out += &evidence::as_found(&self.as_found);
+        }
+        out
+    }
+
+    fn write_members(&self, out: &mut String) -> fmt::Result {
+        writeln!(out, "\n## Found as\n")?;
+        if self.members.len() > 1 {
+            writeln!(
+                out,
+                "The first is the one above. The others are in `witnesses/`, and were not confirmed one by one.\n"
+            )?;
+        }
+        writeln!(out, "| instance | bytes | reduced | certainty | why it belongs here |")?;
+        writeln!(out, "| --- | ---: | ---: | --- | --- |")?;
+        for (Member { name, found, reduced, unfinished, .. }, joined) in self.members.iter().zip(&self.cause.joined) {
+            let reduced = reduced.map_or_else(|| "-".to_owned(), |size| size.bytes.to_string());
+            let (name, so_far) = (plain_cell(name), if *unfinished { " so far" } else { "" });
+            let (bytes, certainty, because) = (found.bytes, joined.certainty, &joined.because);
+            writeln!(out, "| {name} | {bytes} | {reduced}{so_far} | {certainty} | {because} |")?;
+        }
+        Ok(())
+    }
+}
+
+/// The beginning of a report that has no confirmation to show.
+pub(crate) fn unconfirmed(
+    title: &str,
+    is_confirmed_by_run: bool,
+    refusal: Option<&NotConfirmed>,
+    script: &str,
+) -> String {
+    let by_run = if is_confirmed_by_run {
+        "**Confirmed by the run**: see its report there. For the reduced script:\n\n"
+    } else {
+        ""
+    };
+    let state = match refusal {
+        Some(refusal) => format!("**Not confirmed**: {}.", refusal.reason),
+        None => "**Not tried**: the triage was stopped before its confirmation finished.".to_owned(),
+    };
+    format!("# {}\n\n{by_run}{state}\n\n{}", plain(title), fenced("smt2", script.trim_end()))
+}
+
+pub(crate) fn pattern(pattern: &PatternReport) -> String {
+    let further = match pattern.explains {
+        0 => String::new(),
+        1 => " It occurs in 1 further script.".to_owned(),
+        count => format!(" It occurs in {count} further scripts."),
+    };
+    format!("{}.{further}\n", known::section(&pattern.text, pattern.slow, pattern.tried))
+}
+
+pub(crate) fn variants<'a>(variants: impl Iterator<Item = &'a Variant>, limit_seconds: f64) -> String {
+    let mut out = String::from("\n## Equivalent forms\n\n| form | answer | CPU |\n| --- | --- | ---: |\n");
+    for Variant { name, timed } in variants {
+        let _ = writeln!(out, "| {} | {} | {:.2} s |", plain_cell(name), timed.answer.name(), timed.cpu_seconds);
+    }
+    format!("{out}\nOne run each, {limit_seconds} s at most.\n")
+}
+
+/// A section for each of these that was measured.
+pub(crate) fn explanations(versions: Option<&Matrix>, place: Option<&WhereTime>, growth: Option<&Growth>) -> String {
+    let versions = versions.map(|versions| format!("## Other versions\n\n{}", versions.markdown()));
+    let sections = [versions, place.map(where_time_goes), growth.map(how_it_grows)].into_iter().flatten();
+    sections.fold(String::new(), |all, section| format!("{all}\n{}\n", section.trim_end()))
+}
