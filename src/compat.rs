@@ -3,4 +3,5 @@
 //! Only the command line, the library's root and the readers of old folders may use this folder.
 
 pub(crate) mod defects;
+pub(crate) mod experiments;
 pub(crate) mod paths;

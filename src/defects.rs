@@ -8,5 +8,5 @@ pub(crate) mod explain; // where a slow run's time goes, and how it grows
 pub(crate) mod shape; // which scripts are equal up to names and literals
 pub(crate) mod reports; // the texts of reports, lists and issues
 pub mod hunt; // the search for wrong answers and crashes
-pub(crate) mod guard; // defects as regression tests: pass or fail, bisection, export
 pub(crate) mod store; // slow scripts → one defect per cause
+pub(crate) mod guard; // defects as regression tests: pass or fail, bisection, export

@@ -3,10 +3,9 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use anyhow::{bail, ensure};
+use anyhow::bail;
 
-use super::{CoverageSettings, Coverages, Plan, Runs};
-use crate::fuzzing::config::{Settings, absolute};
+use super::Plan;
 
 /// What is to be otherwise than the specification and the scale say.
 #[derive(Clone, Debug, Default)]
@@ -32,65 +31,38 @@ pub struct Adjustments {
 }
 
 impl Adjustments {
-    /// The plan with them.
+    /// The plan with them, for a folder that holds the arms `begun`.
     ///
     /// # Errors
     /// One that the experiment's kind of run has no use for, an arm that it does not have, or a plan that contradicts itself.
-    pub fn applied(&self, mut plan: Plan) -> anyhow::Result<Plan> {
-        let own = Settings {
-            target: self.target.clone(),
-            reference: self.reference.clone(),
-            instrumented: self.instrumented.clone(),
-            limit: self.limit,
-            solver_budget: self.solver_budget,
-            ..Settings::default()
-        };
-        ensure!(self.seeds.is_none() || matches!(plan.runs, Runs::Coverage(_)), "--seeds is for coverage experiments");
-        match &mut plan.runs {
-            Runs::Coverage(Coverages { settings }) => {
-                let (instrumented, limit) = (self.instrumented.clone(), self.limit);
-                let own_alone = Settings { instrumented, limit, ..Settings::default() };
-                ensure!(own == own_alone, "--target, --reference and --solver-budget are for campaigns");
-                let solver = self.instrumented.as_deref().map(str::parse).transpose()?;
-                let seeds = self.seeds.as_ref().map(|seeds| seeds.iter().map(|seed| absolute(seed)).collect());
-                let own = CoverageSettings { solver, limit, seeds, ..CoverageSettings::default() };
-                *settings = own.or(std::mem::take(settings));
-            }
-            Runs::Campaigns(campaigns) => campaigns.settings = own.or(std::mem::take(&mut campaigns.settings)),
-            Runs::Hunts(hunts) => {
-                let limit_alone = Settings { limit: self.limit, ..Settings::default() };
-                ensure!(
-                    own == limit_alone,
-                    "--target, --reference, --instrumented and --solver-budget are for campaigns"
-                );
-                hunts.settings.limit = self.limit.or(hunts.settings.limit);
-            }
-        }
+    pub(crate) fn apply(&self, mut plan: Plan, begun: &[String]) -> anyhow::Result<Plan> {
+        plan.kind = plan.kind.adjusted(self)?;
         if !self.arms.is_empty() {
-            keep_arms(&mut plan, &self.arms)?;
+            plan.arms = plan.kind.chosen_arms(&plan, &self.arms, begun)?;
         }
         plan.repeats = self.repeats.unwrap_or(plan.repeats);
         plan.seed = self.seed.unwrap_or(plan.seed);
         plan.check()?;
         Ok(plan)
     }
-}
 
-/// Leaves the plan with the named arms, and with those that their tables need.
-fn keep_arms(plan: &mut Plan, names: &[String]) -> anyhow::Result<()> {
-    let mut kept = names.to_vec();
-    for name in names {
-        let Some(arm) = plan.arms.iter().find(|arm| arm.name == *name) else {
-            let all: Vec<&str> = plan.arms.iter().map(|arm| arm.name.as_str()).collect();
-            bail!("the experiment has no arm `{name}`; choose from: {}", all.join(", "));
-        };
-        kept.extend_from_slice(&arm.union);
+    /// Refuses the options, of those that only some kinds have, that are not `taken`.
+    pub(super) fn only(&self, taken: &[&str], kind: &str) -> anyhow::Result<()> {
+        let given = [
+            ("--target", self.target.is_some()),
+            ("--reference", self.reference.is_some()),
+            ("--instrumented", self.instrumented.is_some()),
+            ("--seeds", self.seeds.is_some()),
+            ("--limit", self.limit.is_some()),
+            ("--solver-budget", self.solver_budget.is_some()),
+        ];
+        match given.iter().find(|(option, is_given)| *is_given && !taken.contains(option)) {
+            Some((option, _)) => {
+                bail!("{option} does not apply to an experiment of {kind}, which takes {}", taken.join(", "))
+            }
+            None => Ok(()),
+        }
     }
-    if let Runs::Campaigns(campaigns) = &plan.runs {
-        kept.push(campaigns.baseline.clone());
-    }
-    plan.arms.retain(|arm| kept.contains(&arm.name));
-    Ok(())
 }
 
 #[cfg(test)]
@@ -98,13 +70,12 @@ mod tests {
     use std::path::Path;
 
     use super::*;
-    use crate::experiments::Spec;
 
     /// The arms that are left of one of the project's experiments.
     fn arms_left(file: &str, named: &[&str]) -> anyhow::Result<Vec<String>> {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments").join(file);
         let arms = named.iter().map(|&name| name.to_owned()).collect();
-        let plan = Adjustments { arms, ..Adjustments::default() }.applied(Spec::read(&path)?.plan("smoke")?)?;
+        let plan = Adjustments { arms, ..Adjustments::default() }.apply(Plan::specified(&path, "smoke")?, &[])?;
         Ok(plan.arms.into_iter().map(|arm| arm.name).collect())
     }
 
@@ -112,6 +83,20 @@ mod tests {
     fn named_arms_and_the_baseline_stay_in_the_order_of_the_specification() {
         assert_eq!(arms_left("distinct.toml", &["swarm", "random"]).unwrap(), ["random", "swarm", "diverse-learn"]);
         assert_eq!(arms_left("distinct.toml", &[]).unwrap().len(), 10);
+    }
+
+    #[test]
+    fn an_option_of_another_kind_is_refused() {
+        let adjustments = Adjustments { reference: Some("z3".into()), ..Adjustments::default() };
+        let apply = |name: &str| {
+            let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments").join(name).with_extension("toml");
+            adjustments.apply(Plan::specified(&path, "smoke").unwrap(), &[]).map_err(|error| error.to_string())
+        };
+        assert!(apply("table1").is_ok());
+        for (name, kind) in [("storm", "hunts"), ("storm-coverage", "coverage"), ("planted", "planted causes")] {
+            let said = apply(name).unwrap_err();
+            assert!(said.starts_with(&format!("--reference does not apply to an experiment of {kind},")), "{said}");
+        }
     }
 
     #[test]

@@ -1,6 +1,9 @@
 //! Experiments of coverage: how much of an instrumented solver seeds and their mutants run (`TypeFuzz`'s RQ3,
 //! Fig. 7; STORM's RQ5, Table 5).
 
+mod kind;
+mod run;
+
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -108,7 +111,7 @@ impl Coverages {
     }
 
     /// Checks the settings, and the arms, of which each runs something or is the union of some that do.
-    pub(super) fn check(&self, arms: &[Arm]) -> Result<(), ExperimentError> {
+    fn check(&self, arms: &[Arm]) -> Result<(), ExperimentError> {
         self.config()?;
         for arm in arms {
             let is_run = |name: &String| arms.iter().any(|other| other.name == *name && other.union.is_empty());
@@ -151,8 +154,8 @@ impl CoverageConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::experiments::Plan;
     use crate::experiments::spec::plan_beside_a_seed as read;
-    use crate::experiments::{Plan, Runs};
 
     const SPEC: &str = "title = 'T'\ncompute = ['coverage']\n[coverage]\nsolver = 'z3str3-gcov@4.8.10'\n\
         seeds = ['seed.smt2']\n[scale.small]\nrepeats = 2\ncoverage = { limit = '1s', mutants = 3 }\n\
@@ -167,7 +170,7 @@ mod tests {
         assert_eq!(names, ["seeds/001", "mutants/001", "seeds/002", "mutants/002"]);
         let again: Plan = toml::from_str(&toml::to_string_pretty(&plan).unwrap()).unwrap();
         assert_eq!(again, plan);
-        let Runs::Coverage(coverages) = &plan.runs else { panic!("{plan:?}") };
+        let coverages: &Coverages = plan.kind_as().unwrap();
         let config = coverages.config().unwrap();
         assert_eq!((config.limit.as_secs(), config.mutants, config.sample), (1, 3, None));
         assert!(config.seeds[0].is_absolute());
@@ -183,17 +186,16 @@ mod tests {
         let mut other = plan.clone();
         other.arms[1].strategy = Some(StrategyName::Opfuzz);
         assert_eq!(other.check_continues(&plan), Err("the settings of arm mutants".into()));
-        let mut other = plan.clone();
-        let Runs::Coverage(coverages) = &mut other.runs else { panic!("{other:?}") };
+        let mut coverages = plan.kind_as::<Coverages>().unwrap().clone();
         coverages.settings.mutants = Some(4);
+        let other = Plan { kind: std::sync::Arc::new(coverages), ..plan.clone() };
         assert_eq!(other.check_continues(&plan), Err("the [coverage] settings".into()));
     }
 
     #[test]
     fn each_repeat_draws_its_seeds_and_all_its_arms_the_same() {
         let sample = SPEC.replace("seeds = ['seed.smt2']", "seeds = ['seed.smt2']\nsample = 10");
-        let Runs::Coverage(coverages) = read(&sample).unwrap().runs else { panic!("{sample}") };
-        let config = coverages.config().unwrap();
+        let config = read(&sample).unwrap().kind_as::<Coverages>().unwrap().config().unwrap();
         let drawn = config.drawn(100, 1);
         assert!(drawn.len() == 10 && drawn.is_sorted() && drawn.iter().all(|place| *place < 100), "{drawn:?}");
         assert_eq!(config.drawn(100, 1), drawn);

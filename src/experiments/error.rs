@@ -64,6 +64,12 @@ pub enum ExperimentError {
         /// What is wrong.
         reason: String,
     },
+    /// The runs of an experiment with plants cannot be.
+    #[error("{reason}")]
+    Planted {
+        /// What is wrong.
+        reason: String,
+    },
     /// What a run covered is not of the seeds, or the build of the solver, of the runs before it.
     #[error(
         "{path} used different seeds or a different solver build than the earlier runs: run the experiment in a new \

@@ -1,12 +1,13 @@
 //! The folder of an experiment: its plan, and one run directory for each arm and repeat, of hunts for each defect.
 
+use std::any::Any;
 use std::fs::File;
+use std::panic::AssertUnwindSafe;
 use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
 
 use super::ExperimentError;
-use super::coverage_run::CoverageRun;
-use super::hunt_run::HuntRun;
-use super::plan::{Plan, Runs, Task};
+use super::plan::{Plan, Task};
 use super::state::TaskState;
 use crate::support::storage::{RecordError, version, write_atomically};
 
@@ -26,28 +27,32 @@ pub mod names {
 #[derive(Clone, Debug)]
 pub struct ExperimentFolder {
     root: PathBuf,
-    plan: Plan,
+    pub(crate) plan: Plan,
+    /// Holds the plan in its released type, once `plan()` has been asked for a reference to that.
+    pub(crate) released: Arc<AssertUnwindSafe<OnceLock<Box<dyn Any + Send + Sync>>>>,
 }
 
 impl ExperimentFolder {
+    /// A folder with this plan. Nothing is read or written.
+    pub(crate) fn with_plan(root: &Path, plan: Plan) -> Self {
+        ExperimentFolder { root: root.to_owned(), plan, released: Arc::default() }
+    }
+
     /// Makes the folder of a plan, or goes on in one that holds runs of it.
     ///
     /// # Errors
     /// [`ExperimentError::Differs`] if it holds runs of another plan; [`ExperimentError::Occupied`] if it holds anything
     /// else; [`ExperimentError::Record`] if it cannot be written.
-    pub fn create(root: &Path, plan: Plan) -> Result<Self, ExperimentError> {
-        match Self::open(root) {
+    pub(crate) fn begin(root: &Path, plan: Plan) -> Result<Self, ExperimentError> {
+        match Self::read(root) {
             Ok(earlier) => plan
                 .check_continues(&earlier.plan)
                 .map_err(|what| ExperimentError::Differs { path: root.to_owned(), what })?,
-            Err(ExperimentError::NotAnExperiment { .. }) => {
-                if is_occupied(root) {
-                    return Err(ExperimentError::Occupied { path: root.to_owned() });
-                }
-            }
+            Err(ExperimentError::NotAnExperiment { .. }) => {}
             Err(error) => return Err(error),
         }
-        let folder = ExperimentFolder { root: root.to_owned(), plan };
+        plan.kind.check_folder(&plan, root)?;
+        let folder = Self::with_plan(root, plan);
         make(&root.join(names::RUNS))?;
         folder.lock().and_then(|_held| version::stamp(root))?;
         // Paths and numbers of a plan are UTF-8 and finite, so that it can be written; an empty file is refused.
@@ -60,7 +65,7 @@ impl ExperimentFolder {
     ///
     /// # Errors
     /// [`ExperimentError::NotAnExperiment`], [`ExperimentError::Read`], [`ExperimentError::Parse`].
-    pub fn open(root: &Path) -> Result<Self, ExperimentError> {
+    pub(crate) fn read(root: &Path) -> Result<Self, ExperimentError> {
         version::check(root)?;
         let path = root.join(names::PLAN);
         let text = std::fs::read_to_string(&path).map_err(|source| match source.kind() {
@@ -68,7 +73,7 @@ impl ExperimentFolder {
             _ => ExperimentError::Read { path: path.clone(), source },
         })?;
         let plan = toml::from_str(&text).map_err(|source| ExperimentError::Parse { path, source: Box::new(source) })?;
-        Ok(ExperimentFolder { root: root.to_owned(), plan })
+        Ok(Self::with_plan(root, plan))
     }
 
     /// The folder.
@@ -76,14 +81,9 @@ impl ExperimentFolder {
         &self.root
     }
 
-    /// What it holds runs of.
-    pub fn plan(&self) -> &Plan {
-        &self.plan
-    }
-
     /// The run directory of a task.
     pub fn run(&self, task: &Task<'_>) -> PathBuf {
-        self.root.join(names::RUNS).join(task.to_string())
+        self.root.join(self.plan.kind.run_folder(task))
     }
 
     /// How far a task is.
@@ -93,15 +93,7 @@ impl ExperimentFolder {
     pub fn state(&self, task: &Task<'_>) -> Result<TaskState, ExperimentError> {
         let root = self.run(task);
         version::check(&root)?;
-        match &self.plan.runs {
-            Runs::Campaigns(campaigns) => {
-                TaskState::of(&root, campaigns.measure_limit, campaigns.triage(task.arm).is_some())
-            }
-            Runs::Coverage(_) => Ok(CoverageRun::new(&root).state()?),
-            Runs::Hunts(hunts) => {
-                Ok(HuntRun::new(&root).state(hunts.config(task.arm)?.reducer.is_some(), task.defect)?)
-            }
-        }
+        self.plan.kind.state(&root, task)
     }
 
     /// Writes a file below the folder, as a whole. Several processes may do so at once: jobs, and users on several
@@ -126,12 +118,16 @@ impl ExperimentFolder {
     }
 }
 
-/// Whether a folder without a plan holds more than a process leaves, or has done so far, that is making an experiment.
-fn is_occupied(root: &Path) -> bool {
+/// Refuses a folder without a plan that holds more than a process leaves, or has done so far, that is making an experiment.
+pub(super) fn check_unoccupied(root: &Path) -> Result<(), ExperimentError> {
     let unfinished = format!("{}.new", names::PLAN);
-    let own = [names::RUNS, names::LOCK, names::PLAN, &unfinished];
-    let names = std::fs::read_dir(root).into_iter().flatten().flatten().map(|entry| entry.file_name());
-    names.into_iter().any(|name| own.iter().all(|own| name != **own) && !version::is_own(&name))
+    let own = [names::RUNS, names::LOCK, &unfinished];
+    let mut present = std::fs::read_dir(root).into_iter().flatten().flatten().map(|entry| entry.file_name());
+    let has_more = present.any(|name| own.iter().all(|own| name != **own) && !version::is_own(&name));
+    if has_more && !root.join(names::PLAN).is_file() {
+        return Err(ExperimentError::Occupied { path: root.to_owned() });
+    }
+    Ok(())
 }
 
 fn make(folder: &Path) -> Result<(), ExperimentError> {
@@ -153,14 +149,14 @@ mod tests {
             for _ in 0..8 {
                 scope.spawn(|| {
                     for _ in 0..20 {
-                        ExperimentFolder::create(&root.path().join("e"), plan.clone()).unwrap();
+                        ExperimentFolder::begin(&root.path().join("e"), plan.clone()).unwrap();
                     }
                 });
             }
         });
-        assert_eq!(ExperimentFolder::open(&root.path().join("e")).unwrap().plan(), &plan);
+        assert_eq!(ExperimentFolder::read(&root.path().join("e")).unwrap().plan, plan);
         std::fs::write(root.path().join("thesis.tex"), "x").unwrap();
-        let refused = ExperimentFolder::create(root.path(), plan).unwrap_err();
+        let refused = ExperimentFolder::begin(root.path(), plan).unwrap_err();
         assert!(refused.to_string().contains("holds something other than an experiment"), "{refused}");
     }
 }

@@ -1,5 +1,12 @@
 //! Experiments of hunts: defects to be found, and how each run hunts for them.
 
+mod external;
+mod kind;
+mod ours;
+mod rediscovered;
+mod run;
+pub(crate) mod shown;
+
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -245,7 +252,7 @@ impl Hunts {
     }
 
     /// Checks the arms together with the defects.
-    pub(super) fn check(&self, arms: &[Arm]) -> Result<(), ExperimentError> {
+    fn check(&self, arms: &[Arm]) -> Result<(), ExperimentError> {
         for arm in arms {
             let config = self.config(arm)?;
             let wrong = |reason: String| Err(ExperimentError::Hunt { arm: arm.name.clone(), reason });

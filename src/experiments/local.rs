@@ -126,7 +126,7 @@ impl Local {
         while !interrupt.is_set() {
             let next = locked(queue).pop_front();
             let Some((index, in_use_since)) = next else { break };
-            let task = folder.plan().task(index)?;
+            let task = folder.plan.task(index)?;
             if RunDirectory::is_in_use(&folder.run(&task)) {
                 let since = in_use_since.unwrap_or_else(Instant::now);
                 if since.elapsed() < DYING_PATIENCE {

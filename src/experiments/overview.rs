@@ -2,12 +2,8 @@
 
 use std::time::Duration;
 
-use super::{ExperimentError, ExperimentFolder, Phase, Plan, Runs, Task, TaskState};
-use crate::defects::hunt::choices::StrategyName;
-use crate::defects::hunt::kept::MOST_LIMITS;
-
-/// Seeds of TypeFuzz's coverage experiment.
-const PAPER_SAMPLE: usize = 100;
+use super::kind::Estimate;
+use super::{ExperimentError, ExperimentFolder, Phase, Task, TaskState};
 
 /// Where one run stands.
 #[derive(Clone, Debug)]
@@ -45,7 +41,7 @@ impl<'a> Overview<'a> {
     /// # Errors
     /// [`ExperimentError::Record`].
     pub fn read_again(folder: &'a ExperimentFolder, earlier: Option<&Self>) -> Result<Self, ExperimentError> {
-        let plan = folder.plan();
+        let plan = &folder.plan;
         let mut tasks = Vec::new();
         for task in plan.tasks() {
             let known = earlier.and_then(|earlier| earlier.tasks.get(task.index));
@@ -54,7 +50,7 @@ impl<'a> Overview<'a> {
                 continue;
             }
             let state = folder.state(&task)?;
-            let (search, measurement, triage) = planned(plan, &task, &state)?;
+            let Estimate { search, measurement, triage } = plan.kind.estimate(plan, &task, &state)?;
             let fraction = state.fraction(search, measurement, triage);
             let planned_seconds = search.unwrap_or(measurement) + measurement + triage;
             tasks.push(Standing { task, state, fraction, planned_seconds });
@@ -94,40 +90,12 @@ impl<'a> Overview<'a> {
     }
 }
 
-/// CPU seconds that a run is thought to take, for the search, if that is known, for the measurement or another reducer,
-/// and for the triage.
-fn planned(plan: &Plan, task: &Task<'_>, state: &TaskState) -> Result<(Option<f64>, f64, f64), ExperimentError> {
-    Ok(match &plan.runs {
-        Runs::Campaigns(campaigns) => {
-            let config = campaigns.config(task.arm, plan.seed_of(task.repeat))?;
-            let search = config.stop.solver_budget.or(config.stop.budget).map(|budget| budget.as_secs_f64());
-            // A guess: the target answers half of a result set at once, and the other half not at all.
-            let measurement = f64::from(config.population) / 2.0 * campaigns.measure_limit.as_secs_f64();
-            let triage = campaigns.triage(task.arm).map(|triage| triage.allowance(search.unwrap_or(0.0)).as_secs_f64());
-            (search, measurement, triage.unwrap_or(0.0))
-        }
-        Runs::Coverage(coverages) => {
-            let config = coverages.config()?;
-            // How many seeds there are, who works in the folder knows; the paper's sample is the guess until then.
-            let seeds = if state.measured.1 > 0 { state.measured.1 } else { config.sample.unwrap_or(PAPER_SAMPLE) };
-            let mutants = task.arm.strategy.and_then(StrategyName::way).map_or(1, |_| config.mutants);
-            (Some(0.0), seeds as f64 * f64::from(mutants) * config.limit.as_secs_f64() / 10.0, 0.0)
-        }
-        Runs::Hunts(hunts) => {
-            let config = hunts.config(task.arm)?;
-            let limit = config.limit.as_secs_f64();
-            // Guesses: most instances are decided in a tenth of the limit; what a reducer after the hunt may take, it takes.
-            (Some(config.instances as f64 * limit / 10.0), config.reducer.map_or(0.0, |_| MOST_LIMITS * limit), 0.0)
-        }
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use std::path::Path;
 
     use super::*;
-    use crate::experiments::TaskState;
+    use crate::experiments::Plan;
 
     /// Of each run: the part that is done, whether a process works on it, and CPU seconds of solvers; 100 were planned.
     fn left(plan: &Plan, runs: [(f64, bool, f64); 3]) -> Option<f64> {

@@ -1,87 +1,112 @@
-//! A plan as its file says it: keys of campaigns, of hunts and of coverage side by side, unknown ones refused.
+//! The keys of a plan, those of all kinds side by side, and the one place where they choose the kind.
 
+use std::path::Path;
+use std::sync::Arc;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::arm::{Arm, is_default};
-use super::compute::Compute;
-use super::coverages::{CoverageSettings, Coverages};
-use super::hunts::{Defect, HuntSettings, Hunts};
-use super::plan::{Campaigns, Plan, Runs};
-use super::triage::TriageSettings;
+use super::arm::is_default;
+use super::kind::Kind;
+use super::planted::{self, Planted};
+use super::spec::Document;
+use super::{
+    Arm, Campaigns, Compute, CoverageSettings, Coverages, Defect, ExperimentError, HuntSettings, Hunts, Plan, Spec,
+    TriageSettings,
+};
 use crate::fuzzing::config::Settings;
 use crate::support::duration;
 
 /// The keys of `experiment.toml`.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub(super) struct PlanFile {
-    title: String,
-    reproduces: String,
+pub(crate) struct PlanFile {
+    pub(crate) title: String,
+    pub(crate) reproduces: String,
     #[serde(skip_serializing_if = "Option::is_none")]
-    baseline: Option<String>,
-    compute: Vec<Compute>,
-    scale: String,
-    seed: u64,
-    repeats: u32,
+    pub(crate) baseline: Option<String>,
+    pub(crate) compute: Vec<Compute>,
+    pub(crate) scale: String,
+    pub(crate) seed: u64,
+    pub(crate) repeats: u32,
     #[serde(with = "duration::optional", default, skip_serializing_if = "Option::is_none")]
-    measure_limit: Option<Duration>,
+    pub(crate) measure_limit: Option<Duration>,
     #[serde(default, skip_serializing_if = "is_default")]
-    triage: TriageSettings,
+    pub(crate) triage: TriageSettings,
     #[serde(default, skip_serializing_if = "is_default")]
-    settings: Settings,
+    pub(crate) settings: Settings,
     #[serde(skip_serializing_if = "Option::is_none")]
-    hunt: Option<HuntSettings>,
+    pub(crate) hunt: Option<HuntSettings>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    coverage: Option<CoverageSettings>,
+    pub(crate) coverage: Option<CoverageSettings>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) planted: Option<Planted>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    defect: Vec<Defect>,
-    arm: Vec<Arm>,
+    pub(crate) defect: Vec<Defect>,
+    pub(crate) arm: Vec<Arm>,
+}
+
+impl PlanFile {
+    /// The keys that the specification in `path` has at a scale.
+    pub(crate) fn specified(path: &Path, scale: &str) -> Result<PlanFile, ExperimentError> {
+        // Plants have keys of their own. The other kinds share those of `Spec`.
+        Document::read(path, |document| {
+            if document.has("plants") { planted::keys_at(document, scale) } else { Spec::of(document)?.keys_at(scale) }
+        })
+    }
+
+    /// The kind of experiment that the keys describe.
+    pub(super) fn kind(&self) -> Arc<dyn Kind> {
+        if let Some(planted) = self.planted.clone() {
+            Arc::new(planted)
+        } else if let Some(settings) = self.hunt.clone() {
+            Arc::new(Hunts { settings, defects: self.defect.clone() })
+        } else if let Some(settings) = self.coverage.clone() {
+            Arc::new(Coverages { settings })
+        } else {
+            Arc::new(Campaigns {
+                baseline: self.baseline.clone().unwrap_or_default(),
+                measure_limit: self.measure_limit.unwrap_or_default(),
+                triage: self.triage,
+                settings: self.settings.clone(),
+            })
+        }
+    }
+
+    /// The plan, not yet checked.
+    pub(crate) fn plan(self) -> Plan {
+        let kind = self.kind();
+        let PlanFile { title, reproduces, compute, scale, seed, repeats, arm: arms, .. } = self;
+        Plan { title, reproduces, compute, scale, seed, repeats, arms, kind }
+    }
+}
+
+impl Plan {
+    /// The experiment that the specification in `path` describes at a scale.
+    pub(crate) fn specified(path: &Path, scale: &str) -> Result<Plan, ExperimentError> {
+        let plan = PlanFile::specified(path, scale)?.plan();
+        plan.check().map(|()| plan)
+    }
 }
 
 impl TryFrom<PlanFile> for Plan {
     type Error = &'static str;
 
     fn try_from(file: PlanFile) -> Result<Plan, Self::Error> {
-        let PlanFile { title, reproduces, compute, scale, seed, repeats, arm: arms, .. } = file;
-        let runs = match (file.hunt, file.coverage, file.baseline, file.measure_limit) {
-            (Some(settings), None, None, None) => Runs::Hunts(Hunts { settings, defects: file.defect }),
-            (None, Some(settings), None, None) => Runs::Coverage(Coverages { settings }),
-            (None, None, Some(baseline), Some(measure_limit)) => {
-                Runs::Campaigns(Campaigns { baseline, measure_limit, triage: file.triage, settings: file.settings })
-            }
-            _ => return Err("a plan has [hunt], or [coverage], or `baseline` and `measure-limit`"),
-        };
-        Ok(Plan { title, reproduces, compute, scale, seed, repeats, arms, runs })
+        let kinds = [file.planted.is_some(), file.hunt.is_some(), file.coverage.is_some(), file.baseline.is_some()];
+        if kinds.into_iter().filter(|&has| has).count() != 1 || file.baseline.is_some() != file.measure_limit.is_some()
+        {
+            return Err("a plan has [hunt], or [coverage], or [planted], or `baseline` and `measure-limit`");
+        }
+        Ok(file.plan())
     }
 }
 
 impl From<Plan> for PlanFile {
     fn from(plan: Plan) -> PlanFile {
-        let Plan { title, reproduces, compute, scale, seed, repeats, arms: arm, runs } = plan;
-        let file = PlanFile {
-            title,
-            reproduces,
-            baseline: None,
-            compute,
-            scale,
-            seed,
-            repeats,
-            measure_limit: None,
-            triage: TriageSettings::default(),
-            settings: Settings::default(),
-            hunt: None,
-            coverage: None,
-            defect: Vec::new(),
-            arm,
-        };
-        match runs {
-            Runs::Campaigns(Campaigns { baseline, measure_limit, triage, settings }) => {
-                PlanFile { baseline: Some(baseline), measure_limit: Some(measure_limit), triage, settings, ..file }
-            }
-            Runs::Coverage(Coverages { settings }) => PlanFile { coverage: Some(settings), ..file },
-            Runs::Hunts(Hunts { settings, defects }) => PlanFile { hunt: Some(settings), defect: defects, ..file },
-        }
+        let Plan { title, reproduces, compute, scale, seed, repeats, arms: arm, kind } = plan;
+        let mut file = PlanFile { title, reproduces, compute, scale, seed, repeats, arm, ..PlanFile::default() };
+        kind.store(&mut file);
+        file
     }
 }

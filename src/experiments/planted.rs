@@ -1,107 +1,203 @@
-//! Ground truth for the grouping by cause: copies of a released solver in which named functions do nothing.
+//! Experiments of planted causes: copies of a released solver in which named functions do nothing. They are ground truth for the
+//! grouping by cause, and for comparisons of searches.
 //!
 //! Only this experiment knows the plants. It runs `fuzz` as a user would, and labels the results afterwards.
 
 mod binary;
-pub(crate) mod comparison;
+mod comparison;
+mod copy;
+mod kind;
+mod labels;
+mod run;
 mod score;
+mod tables;
 
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::Duration;
 
-use anyhow::{Context, ensure};
 use serde::{Deserialize, Serialize};
 
+use super::plan_file::PlanFile;
+use super::spec::{Document, scale_named};
+use super::{Arm, ExperimentError};
 use crate::support::duration;
-pub(crate) use binary::Binary;
-pub(crate) use score::{Label, Labelled, Score, table};
 
-/// A specification with `plants`.
-#[derive(Clone, Debug, Deserialize)]
+/// The names in the folder of such an experiment.
+pub(crate) mod names {
+    /// What must not change once a run has begun.
+    pub(crate) const BEGUN: &str = "planted.json";
+    /// The result without searches, and with them.
+    pub(crate) const SCORES: &str = "planted.md";
+    pub(crate) const SEARCHES: &str = "searches.md";
+    /// In the folder of a set of plants: the planted solver, and its plants once it has passed the check.
+    pub(crate) const COPY: &str = "z3";
+    pub(super) const CHECKED: &str = "plants.json";
+    /// In the folder of a run: what `fuzz` writes.
+    pub(crate) const RUN: &str = "run";
+    /// What `fuzz` printed. It marks the end of the search.
+    pub(super) const ENDED: &str = "printed.txt";
+    /// The seconds after which each folder of `defects/` was first seen.
+    pub(super) const TIMES: &str = "times.json";
+    /// The result of a run without searches: the true causes of its defects.
+    pub(super) const LABELS: &str = "labels.json";
+    /// The result of a search: the solver seconds to each cause.
+    pub(super) const FOUND: &str = "found.json";
+}
+
+/// What an experiment of planted causes has besides its arms. An arm is a set of plants, or `SET/SEARCH` if there are searches.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Planted {
-    pub(crate) title: String,
-    plants: Vec<Plant>,
-    scale: BTreeMap<String, Scale>,
+    pub(crate) solver: String,
+    /// Wall time of each run; with searches, solver time.
+    #[serde(with = "duration::required")]
+    pub(crate) budget: Duration,
+    /// Another `mulstringfuzz` to measure, such as an earlier release.
+    pub(crate) program: Option<PathBuf>,
+    /// With searches: nothing is planted, and the solver is compared with this one.
+    pub(crate) reference: Option<String>,
+    /// The searches to compare, each a variant with further options of `fuzz`. The first is the baseline.
+    pub(crate) searches: Vec<String>,
+    pub(crate) plants: Vec<Plant>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Plant {
     /// Without its parameters. All overloads are planted.
-    pub(crate) function: String,
-    pub(crate) returns: u32,
+    function: String,
+    returns: u32,
     /// The `--generator` that reaches it.
-    pub(crate) generator: String,
+    generator: String,
 }
 
 impl Plant {
-    pub(crate) fn name(&self) -> &str {
+    fn name(&self) -> &str {
         self.function.rsplit("::").next().unwrap_or_default()
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct Scale {
+/// The content of [`names::BEGUN`].
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Begun {
     pub(crate) solver: String,
     #[serde(with = "duration::required")]
     pub(crate) budget: Duration,
-    #[serde(default)]
     pub(crate) seed: u64,
-    /// Another `mulstringfuzz` to measure, such as an earlier release.
     pub(crate) program: Option<PathBuf>,
-    /// The searches to compare, each a variant with further options of `fuzz`. The first is the baseline.
-    #[serde(default, skip_serializing)]
-    pub(crate) searches: Vec<String>,
-    /// Runs of each search on each arm.
-    #[serde(default, skip_serializing)]
-    pub(crate) repeats: Option<u32>,
-    /// With searches: nothing is planted, and the solver is compared with this one.
     pub(crate) reference: Option<String>,
-    /// All if empty.
-    #[serde(default, skip_serializing)]
-    pub(crate) arms: Vec<String>,
 }
 
-/// One run.
+/// The plants of one copy of the solver.
 #[derive(Clone, Debug)]
-pub(crate) struct Arm {
-    pub(crate) name: String,
-    pub(crate) plants: Vec<Plant>,
+struct PlantSet {
+    name: String,
+    plants: Vec<Plant>,
+}
+
+/// A specification with `plants`.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Spec {
+    title: String,
+    plants: Vec<Plant>,
+    scale: BTreeMap<String, Scale>,
+}
+
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Scale {
+    solver: String,
+    #[serde(with = "duration::required")]
+    budget: Duration,
+    #[serde(default)]
+    seed: u64,
+    program: Option<PathBuf>,
+    #[serde(default)]
+    searches: Vec<String>,
+    /// Runs of each search on each set of plants.
+    repeats: Option<u32>,
+    reference: Option<String>,
+    /// The sets of plants to run; all if empty.
+    #[serde(default)]
+    arms: Vec<String>,
+}
+
+/// The keys of the plan that a specification with `plants` has at a scale.
+pub(super) fn keys_at(document: Document<'_>, name: &str) -> Result<PlanFile, ExperimentError> {
+    let Spec { title, plants, scale } = document.into_keys()?;
+    let Scale { solver, budget, seed, program, searches, repeats, reference, arms } =
+        scale_named(&scale, name)?.clone();
+    let planted = Planted { solver, budget, program, reference, searches, plants };
+    let (arm, scale, repeats) = (planted.arms(&arms)?, name.to_owned(), repeats.unwrap_or(1));
+    Ok(PlanFile { title, scale, seed, repeats, arm, planted: Some(planted), ..PlanFile::default() })
+}
+
+/// What stands for a search in the names of arms and folders.
+pub(crate) fn search_name(search: &str) -> String {
+    search.replace(|c: char| !c.is_alphanumeric(), "-")
+}
+
+fn refusal(reason: String) -> ExperimentError {
+    ExperimentError::Planted { reason }
 }
 
 impl Planted {
-    /// The specification in a file; `None` if it has no plants.
-    pub(crate) fn read(file: &Path) -> anyhow::Result<Option<Self>> {
-        let text = crate::smt::text::read_settings(file).unwrap_or_default();
-        let has_plants = text.parse::<toml::Table>().is_ok_and(|table| table.contains_key("plants"));
-        has_plants.then(|| toml::from_str(&text)).transpose().with_context(|| format!("cannot read {}", file.display()))
-    }
-
-    pub(crate) fn scale(&self, name: &str) -> anyhow::Result<&Scale> {
-        let names = || self.scale.keys().map(String::as_str).collect::<Vec<_>>().join(", ");
-        self.scale.get(name).with_context(|| format!("there is no scale {name}; choose among {}", names()))
-    }
-
-    /// The arms of these names, or all of them.
-    pub(crate) fn arms(&self, names: &[String]) -> anyhow::Result<Vec<Arm>> {
-        let (mut arms, mut together) = (Vec::<Arm>::new(), BTreeMap::<String, Vec<Plant>>::new());
+    /// Each plant alone, then all plants of each generator together.
+    fn sets(&self) -> Vec<PlantSet> {
+        if self.reference.is_some() {
+            return vec![PlantSet { name: "unplanted".to_owned(), plants: Vec::new() }];
+        }
+        let mut together = BTreeMap::<String, Vec<Plant>>::new();
         for plant in &self.plants {
-            let name = plant.name().to_owned();
-            ensure!(arms.iter().all(|arm| arm.name != name), "two plants are called {name}: remove one");
-            arms.push(Arm { name, plants: vec![plant.clone()] });
             together.entry(format!("all-{}", plant.generator)).or_default().push(plant.clone());
         }
-        arms.extend(
-            together.into_iter().filter(|(_, plants)| plants.len() > 1).map(|(name, plants)| Arm { name, plants }),
-        );
-        let all: Vec<String> = arms.iter().map(|arm| arm.name.clone()).collect();
-        for name in names {
-            ensure!(all.contains(name), "there is no arm {name}; choose among {}", all.join(", "));
+        let alone = self.plants.iter().map(|plant| (plant.name().to_owned(), vec![plant.clone()]));
+        let all = alone.chain(together.into_iter().filter(|(_, plants)| plants.len() > 1));
+        all.map(|(name, plants)| PlantSet { name, plants }).collect()
+    }
+
+    /// The arms for the sets of plants with these names, or for all sets.
+    fn arms(&self, names: &[String]) -> Result<Vec<Arm>, ExperimentError> {
+        let mut sets: Vec<String> = self.sets().into_iter().map(|set| set.name).collect();
+        if let Some((_, name)) = sets.iter().enumerate().find(|(place, name)| sets[..*place].contains(name)) {
+            return Err(refusal(format!("two plants are called {name}: remove one")));
         }
-        arms.retain(|arm| names.is_empty() || names.contains(&arm.name));
-        Ok(arms)
+        if self.reference.is_none() && !names.is_empty() {
+            if let Some(name) = names.iter().find(|name| !sets.contains(name)) {
+                return Err(refusal(format!("there is no arm {name}; choose among {}", sets.join(", "))));
+            }
+            sets.retain(|set| names.contains(set));
+        }
+        Ok(self.arms_of(&sets))
+    }
+
+    /// The arms for these sets of plants.
+    pub(crate) fn arms_of(&self, sets: &[String]) -> Vec<Arm> {
+        if self.searches.is_empty() {
+            return sets.iter().cloned().map(Arm::named).collect();
+        }
+        let arm = |set: &String, search: &String| Arm::named(format!("{set}/{}", search_name(search)));
+        sets.iter().flat_map(|set| self.searches.iter().map(move |search| arm(set, search))).collect()
+    }
+
+    /// The name of an arm's set of plants, and its search.
+    fn parts<'a>(&'a self, arm: &'a Arm) -> (&'a str, Option<&'a str>) {
+        let with_search = arm.name.rsplit_once('/').and_then(|(set, name)| {
+            Some((set, Some(self.searches.iter().find(|search| search_name(search) == name)?.as_str())))
+        });
+        with_search.unwrap_or((&arm.name, None))
+    }
+
+    fn set_of(&self, arm: &Arm) -> Result<PlantSet, ExperimentError> {
+        let (name, _) = self.parts(arm);
+        let set = self.sets().into_iter().find(|set| set.name == name);
+        set.ok_or_else(|| refusal(format!("the arm {name} has no plants")))
+    }
+
+    fn begun(&self, seed: u64) -> Begun {
+        let Planted { solver, budget, program, reference, .. } = self.clone();
+        Begun { solver, budget, seed, program, reference }
     }
 }

@@ -1,6 +1,7 @@
 //! What an experiment compares: a TOML file with arms, and with scales from minutes on a laptop to the paper's weeks.
 
 mod check;
+mod document;
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -11,12 +12,13 @@ use serde::{Deserialize, Serialize};
 use super::ExperimentError;
 use super::arm::Arm;
 use super::compute::Compute;
-use super::coverages::{CoverageSettings, Coverages};
-use super::hunts::{Defect, Grid, HuntSettings, Hunts};
-use super::plan::{Campaigns, Plan, Runs};
+use super::coverages::CoverageSettings;
+use super::hunts::{Defect, Grid, HuntSettings};
+use super::plan_file::PlanFile;
 use super::triage::TriageSettings;
 use crate::fuzzing::config::{Settings, absolute};
 use crate::support::duration;
+pub(super) use document::Document;
 
 /// How large an experiment is.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -92,10 +94,12 @@ impl Spec {
     /// # Errors
     /// [`ExperimentError::Read`]; [`ExperimentError::Parse`] with line and column; [`ExperimentError::Spec`].
     pub fn read(path: &Path) -> Result<Self, ExperimentError> {
-        let text = crate::smt::text::read_settings(path)
-            .map_err(|source| ExperimentError::Read { path: path.to_owned(), source })?;
-        let mut spec: Spec = toml::from_str(&text)
-            .map_err(|source| ExperimentError::Parse { path: path.to_owned(), source: Box::new(source) })?;
+        Document::read(path, Spec::of)
+    }
+
+    pub(super) fn of(document: Document<'_>) -> Result<Self, ExperimentError> {
+        let path = document.path;
+        let mut spec: Spec = document.into_keys()?;
         // Absolute: a run's directory is elsewhere, and so may be the process that goes on with it.
         let path_here = absolute(path);
         let folder = path_here.parent().unwrap_or(Path::new(""));
@@ -117,56 +121,53 @@ impl Spec {
         self.grid.iter().flat_map(Grid::arms).chain(self.arm.iter().cloned()).collect()
     }
 
-    /// The experiment at one of its scales.
-    ///
-    /// # Errors
-    /// [`ExperimentError::NoScale`]; [`ExperimentError::Config`] if an arm's settings are out of range or end no run.
-    pub fn plan(&self, scale: &str) -> Result<Plan, ExperimentError> {
-        let chosen = self.scale.get(scale).ok_or_else(|| ExperimentError::NoScale {
-            scale: scale.to_owned(),
-            scales: self.scale.keys().cloned().collect::<Vec<_>>().join(", "),
-        })?;
-        let runs = match (&self.hunt, &self.coverage) {
-            (Some(hunt), _) => {
-                Runs::Hunts(Hunts { settings: chosen.hunt.clone().or(hunt.clone()), defects: self.defect.clone() })
-            }
-            (None, Some(coverage)) => {
-                Runs::Coverage(Coverages { settings: chosen.coverage.clone().or(coverage.clone()) })
-            }
-            (None, None) => Runs::Campaigns(Campaigns {
-                baseline: self.baseline.clone().unwrap_or_default(),
-                measure_limit: chosen.measure_limit.unwrap_or_default(),
-                triage: chosen.triage.or(self.triage),
-                settings: chosen.settings.clone().or(self.settings.clone()),
-            }),
-        };
-        let plan = Plan {
+    /// The keys of the plan at a scale.
+    pub(crate) fn keys_at(&self, scale: &str) -> Result<PlanFile, ExperimentError> {
+        Ok(self.keys(scale, scale_named(&self.scale, scale)?))
+    }
+
+    fn keys(&self, name: &str, scale: &Scale) -> PlanFile {
+        PlanFile {
             title: self.title.clone(),
             reproduces: self.reproduces.clone(),
+            baseline: self.baseline.clone(),
             compute: self.compute.clone(),
-            scale: scale.to_owned(),
+            scale: name.to_owned(),
             seed: self.seed,
-            repeats: chosen.repeats,
-            arms: self.arms(),
-            runs,
-        };
-        plan.check()?;
-        Ok(plan)
+            repeats: scale.repeats,
+            measure_limit: scale.measure_limit,
+            triage: scale.triage.or(self.triage),
+            settings: scale.settings.clone().or(self.settings.clone()),
+            hunt: self.hunt.clone().map(|hunt| scale.hunt.clone().or(hunt)),
+            coverage: self.coverage.clone().map(|coverage| scale.coverage.clone().or(coverage)),
+            planted: None,
+            defect: self.defect.clone(),
+            arm: self.arms(),
+        }
     }
+}
+
+/// The scale of this name.
+pub(super) fn scale_named<'a, S>(scales: &'a BTreeMap<String, S>, name: &str) -> Result<&'a S, ExperimentError> {
+    scales.get(name).ok_or_else(|| ExperimentError::NoScale {
+        scale: name.to_owned(),
+        scales: scales.keys().cloned().collect::<Vec<_>>().join(", "),
+    })
 }
 
 /// The plan at the scale `small` of a specification that lies beside an empty `seed.smt2`.
 #[cfg(test)]
-pub(super) fn plan_beside_a_seed(text: &str) -> Result<Plan, ExperimentError> {
+pub(super) fn plan_beside_a_seed(text: &str) -> Result<super::Plan, ExperimentError> {
     let folder = tempfile::tempdir().expect("a folder");
     std::fs::write(folder.path().join("seed.smt2"), "").expect("a file");
     std::fs::write(folder.path().join("spec.toml"), text).expect("a file");
-    Spec::read(&folder.path().join("spec.toml"))?.plan("small")
+    super::Plan::specified(&folder.path().join("spec.toml"), "small")
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::experiments::{Campaigns, Plan};
 
     pub(super) const SPEC: &str = "title = 'T'\nbaseline = 'a'\ncompute = ['results']\n[settings]\npopulation = 40\n\
         [scale.small]\nrepeats = 2\nmeasure-limit = '2s'\nsettings = { solver-budget = '10s', population = 8 }\n\
@@ -181,8 +182,8 @@ mod tests {
 
     #[test]
     fn an_arm_wins_over_the_scale_and_the_scale_over_the_experiment() {
-        let plan = read(SPEC).unwrap().plan("small").unwrap();
-        let Runs::Campaigns(campaigns) = &plan.runs else { panic!("{plan:?}") };
+        let plan = plan_beside_a_seed(SPEC).unwrap();
+        let campaigns: &Campaigns = plan.kind_as().unwrap();
         let population = |arm: usize| campaigns.config(&plan.arms[arm], 1).unwrap().population;
         assert_eq!((population(0), population(1)), (8, 4));
         assert_eq!(plan.tasks().count(), 4);
@@ -193,8 +194,7 @@ mod tests {
     #[test]
     fn seed_folders_are_those_beside_the_file_wherever_it_is_read_from() {
         let spec = read(&SPEC.replace("[settings]", "[settings]\nseeds = 'mine'")).unwrap();
-        let Runs::Campaigns(campaigns) = spec.plan("small").unwrap().runs else { panic!("{spec:?}") };
-        let seeds = campaigns.settings.seeds.unwrap();
+        let seeds = spec.keys_at("small").unwrap().settings.seeds.unwrap();
         assert!(seeds.is_absolute() && seeds.ends_with("mine"), "{}", seeds.display());
     }
 
@@ -202,7 +202,7 @@ mod tests {
     fn a_triage_may_come_later_but_is_then_as_it_is() {
         let plan = |triage: &str| {
             let text = SPEC.replace("repeats = 2", &format!("repeats = 2\n{triage}"));
-            read(&text).unwrap().plan("small").unwrap()
+            plan_beside_a_seed(&text).unwrap()
         };
         let (none, first, second) = (plan(""), plan("triage = { total = '20s' }"), plan("triage = { total = '30s' }"));
         assert!(first.check_continues(&none).is_ok());
@@ -210,7 +210,7 @@ mod tests {
         assert_eq!(second.check_continues(&first), Err("the settings of arm a".into()));
         let written: Plan = toml::from_str(&toml::to_string_pretty(&first).unwrap()).unwrap();
         assert_eq!(written, first);
-        let Runs::Campaigns(campaigns) = &first.runs else { panic!("{first:?}") };
+        let campaigns: &Campaigns = first.kind_as().unwrap();
         let allowance = campaigns.triage(&first.arms[1]).unwrap().allowance(12.5);
         assert_eq!(allowance, Duration::from_millis(7500));
     }

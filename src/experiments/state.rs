@@ -81,12 +81,7 @@ impl TaskState {
             return Ok(state);
         }
         state.phase = Phase::Searching;
-        if let Some(last) = read_last_row::<GenerationRow>(&root.join(names::GENERATIONS))? {
-            state.generations = last.generation;
-            state.evaluations = last.total_evaluations;
-            state.charged_seconds = last.charged_seconds;
-            state.solver_seconds = last.solver_seconds;
-        }
+        state.count_generations(root)?;
         let Some(summary) = read_summary(root)? else { return Ok(state) };
         if !summary.is_final() {
             return Ok(state);
@@ -106,6 +101,17 @@ impl TaskState {
             state.phase = if triages && triaged.is_none() { Phase::Triaging } else { Phase::Finished };
         }
         Ok(state)
+    }
+
+    /// Takes the counts from the last finished generation of the search in `run`.
+    pub(super) fn count_generations(&mut self, run: &Path) -> Result<(), ExperimentError> {
+        if let Some(last) = read_last_row::<GenerationRow>(&run.join(names::GENERATIONS))? {
+            self.generations = last.generation;
+            self.evaluations = last.total_evaluations;
+            self.charged_seconds = last.charged_seconds;
+            self.solver_seconds = last.solver_seconds;
+        }
+        Ok(())
     }
 
     /// The part that is done, from 0 to 1, of a search, a measurement and a triage that take so many CPU seconds. A search

@@ -14,8 +14,8 @@ use std::time::SystemTime;
 use anyhow::Context;
 
 use crate::commands::exit::Status;
-use crate::commands::job::experiment::built_in;
-use crate::experiments::{ExperimentFolder, names};
+use crate::compat::experiments::planted_folder;
+use crate::experiments::{ExperimentFolder, built_in, names};
 use crate::solvers::solver::process::Interrupt;
 
 /// What `--help` prints below the options.
@@ -98,14 +98,26 @@ fn specification(spec: &Path) -> anyhow::Result<PathBuf> {
 }
 
 impl Which {
+    /// Whether a built-in name means that experiment although a folder has its name, because --out or --scale asks for a
+    /// plan that no folder holds yet.
+    fn starts_built_in(&self) -> bool {
+        let is_new = |out: &Path| self.scale != DEFAULT_SCALE || !out.join(names::PLAN).is_file();
+        self.spec.as_deref().and_then(built_in::named).is_some() && self.out.as_deref().is_some_and(is_new)
+    }
+
     /// The folder of an experiment that was begun.
     fn folder(&self) -> anyhow::Result<ExperimentFolder> {
-        let root = match (&self.out, &self.spec) {
+        let root = self.root()?;
+        Ok(if planted_folder::is_old(&root) { planted_folder::read(&root)? } else { ExperimentFolder::read(&root)? })
+    }
+
+    fn root(&self) -> anyhow::Result<PathBuf> {
+        Ok(match (&self.out, &self.spec) {
             (Some(out), _) => out.clone(),
-            (None, Some(spec)) if is_folder(spec) => spec.clone(),
+            (None, Some(spec)) if is_folder(spec) || planted_folder::is_old(spec) => spec.clone(),
             (None, Some(spec)) => {
                 let usual = default_folder(spec, &self.scale);
-                let at_another_scale = || latest(|folder| default_folder(spec, &folder.plan().scale) == folder.root());
+                let at_another_scale = || latest(|folder| default_folder(spec, &folder.plan.scale) == folder.root());
                 let is_unsaid = self.scale == DEFAULT_SCALE && !usual.exists();
                 is_unsaid.then(at_another_scale).flatten().unwrap_or(usual)
             }
@@ -115,8 +127,7 @@ impl Which {
                     "there is no experiment in runs/; name its specification or its folder, or a built-in one: {names}"
                 )
             })?,
-        };
-        Ok(ExperimentFolder::open(&root)?)
+        })
     }
 }
 
@@ -134,7 +145,7 @@ fn latest(is_meant: impl Fn(&ExperimentFolder) -> bool) -> Option<PathBuf> {
         let written = std::fs::metadata(entry.path().join(names::PLAN)).and_then(|plan| plan.modified());
         if let Ok(written) = written
             && found.as_ref().is_none_or(|(latest, _)| written > *latest)
-            && ExperimentFolder::open(&entry.path()).ok().is_none_or(|folder| is_meant(&folder))
+            && ExperimentFolder::read(&entry.path()).ok().is_none_or(|folder| is_meant(&folder))
         {
             found = Some((written, entry.path()));
         }

@@ -35,7 +35,7 @@ pub use lists::lists_in_force;
 use models::Models;
 use record::{Asked, Begun};
 pub use request::HuntRequest;
-pub(in crate::commands::job) use seeds::{SeedFiles, half_of};
+pub(in crate::commands::job) use seeds::SeedFiles;
 use solvers::Solvers;
 pub(in crate::commands::job) use store::Keeping;
 use store::Store;

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf, absolute};
 
 use super::destination::{Destination, OutputError};
-use crate::support::failure::NotWritten;
+pub(crate) use crate::defects::guard::files::remove_folder;
 
 /// Whether both are the same file or folder, by whatever names; not so if one does not exist.
 pub(crate) fn is_same(one: &Path, other: &Path) -> bool {
@@ -21,19 +21,6 @@ pub(crate) fn is_within(path: &Path, folder: &Path) -> bool {
 pub(crate) fn first_free(stem: &str) -> PathBuf {
     let mut paths = (1..=u32::MAX).map(|number| PathBuf::from(format!("{stem}-{number:03}")));
     paths.find(|path| !path.exists()).unwrap_or_else(|| stem.into())
-}
-
-/// Removes a folder, if it is there.
-///
-/// # Errors
-/// [`NotWritten`].
-pub(crate) fn remove_folder(folder: &Path) -> Result<(), NotWritten> {
-    match std::fs::remove_dir_all(folder) {
-        Err(source) if source.kind() != std::io::ErrorKind::NotFound => {
-            Err(NotWritten { path: folder.to_owned(), source })
-        }
-        _ => Ok(()),
-    }
 }
 
 /// Makes a new folder for results.

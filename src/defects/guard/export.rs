@@ -8,6 +8,7 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::each_query::{Judge, plain_query};
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::worth::ModelVerdict;
+use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::printer::{PrintError, PrintOptions, print};
 use crate::smt::smtlib::script::Command;
@@ -47,6 +48,16 @@ impl Test {
             .enumerate()
             .map(|(query, known)| known.clone().map_or_else(|| verified(query), |it| Ok(Some(it))))
             .collect()
+    }
+
+    /// Whether the format can state the options for which the answers hold.
+    pub(crate) fn fits(&self, format: Format) -> bool {
+        format == Format::Cvc5 || self.options.is_empty()
+    }
+
+    /// The name of its files. Numbers of defects repeat from run to run, and the tests of all runs go into one suite.
+    pub(crate) fn exported_name(&self) -> String {
+        format!("fuzz-{:08x}", canonical_hash(&self.script) as u32)
     }
 
     /// The files of the test, each by the end of its name.

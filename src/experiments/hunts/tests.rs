@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::experiments::spec::plan_beside_a_seed as read;
-use crate::experiments::{Compute, Plan, Runs};
+use crate::experiments::{Compute, Plan};
 
 const SPEC: &str = "title = 'T'\ncompute = ['iterations', 'sizes']\n[hunt]\ndepth = 7\ninstances = 50\n[grid]\n\
     depth = [4, 8]\nassertions = [16]\n[scale.small]\nrepeats = 2\nhunt = { instances = 5, limit = '1s' }\n\
@@ -25,7 +25,7 @@ fn a_grid_is_an_arm_for_each_pair_before_the_others() {
 #[test]
 fn an_arm_wins_over_the_scale_and_the_scale_over_the_experiment() {
     let plan = read(SPEC).unwrap();
-    let Runs::Hunts(hunts) = &plan.runs else { panic!("{plan:?}") };
+    let hunts: &Hunts = plan.kind_as().unwrap();
     let config = |arm: usize| hunts.config(&plan.arms[arm]).unwrap();
     let (grid, both) = (config(0), config(2));
     assert_eq!((grid.bounds, both.bounds), (Bounds { depth: 4, assertions: 16 }, Bounds { depth: 7, assertions: 64 }));
@@ -41,8 +41,9 @@ fn a_plan_is_read_as_it_was_written_and_grows() {
     let mut larger = plan.clone();
     larger.repeats = 3;
     larger.arms.insert(0, Arm::named("another".into()));
-    let Runs::Hunts(hunts) = &mut larger.runs else { panic!("{larger:?}") };
+    let mut hunts = plan.kind_as::<Hunts>().unwrap().clone();
     hunts.defects.insert(0, Defect { name: "f".into(), ..hunts.defects[0].clone() });
+    larger.kind = std::sync::Arc::new(hunts);
     assert_eq!(larger.check_continues(&plan), Ok(()));
     assert_eq!(plan.check_continues(&larger), Err("the defect f".into()));
     let mut other = plan.clone();
@@ -60,7 +61,7 @@ fn a_command_is_a_text_or_words_and_a_path_starts_at_the_specification() {
         let plan = read(&spec.replacen("minimise = 'both'", &format!("minimise-with = {command}"), 1)).unwrap();
         let again: Plan = toml::from_str(&toml::to_string_pretty(&plan).unwrap()).unwrap();
         assert_eq!(again, plan);
-        let Runs::Hunts(hunts) = &plan.runs else { panic!("{plan:?}") };
+        let hunts: &Hunts = plan.kind_as().unwrap();
         let reducer = hunts.config(&plan.arms[2]).unwrap().reducer;
         let Some(ReducerChoice::Command(words)) = reducer else { panic!("{reducer:?}") };
         words
@@ -84,7 +85,7 @@ fn fresh_formulas_need_no_seeds_and_are_shaped_by_the_plan() {
     let plan = read(FRESH).unwrap();
     let again: Plan = toml::from_str(&toml::to_string_pretty(&plan).unwrap()).unwrap();
     assert_eq!(again, plan);
-    let Runs::Hunts(hunts) = &plan.runs else { panic!("{plan:?}") };
+    let hunts: &Hunts = plan.kind_as().unwrap();
     let config = hunts.config(&plan.arms[0]).unwrap();
     assert_eq!((config.preset.name, config.formulas.references, config.formulas.max_width), ("qf-abv", 2, 8));
     assert_eq!(config.reducer, Some(ReducerChoice::Strategy(Strategy::DeltaSmt)));
@@ -108,7 +109,7 @@ fn solvers_are_compared_on_fresh_formulas_or_hunt_for_defects() {
     let plan = read(spec).unwrap();
     let names: Vec<String> = plan.tasks().map(|task| task.to_string()).collect();
     assert_eq!(names, ["a/001", "b/001", "a/002", "b/002"]);
-    let Runs::Hunts(hunts) = &plan.runs else { panic!("{plan:?}") };
+    let hunts: &Hunts = plan.kind_as().unwrap();
     let config = |arm: usize| hunts.config(&plan.arms[arm]).unwrap();
     assert_eq!((config(0).preset.name, config(1).preset.name), ("qf-abv", "qf-bv"));
     assert_eq!((config(0).formulas.max_width, config(1).formulas.max_width), (9, 16));

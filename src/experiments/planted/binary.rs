@@ -14,13 +14,13 @@ const PATCH_BYTES: usize = 6;
 
 /// An executable, and where the planted functions begin in it.
 #[derive(Debug)]
-pub(crate) struct Binary {
+pub(super) struct Binary {
     bytes: Vec<u8>,
     offsets: Vec<(Plant, usize)>,
 }
 
 impl Binary {
-    pub(crate) fn read(path: &Path, plants: &[Plant]) -> anyhow::Result<Self> {
+    pub(super) fn read(path: &Path, plants: &[Plant]) -> anyhow::Result<Self> {
         let bytes = fs::read(path).with_context(|| format!("cannot read {}", path.display()))?;
         let file = object::File::parse(&*bytes).ok().filter(|file| file.architecture() == Architecture::X86_64);
         let file =
@@ -49,7 +49,7 @@ impl Binary {
     }
 
     /// Makes `copy` the executable with just these plants. Of a copy that exists, only the plants' bytes are written.
-    pub(crate) fn write(&self, copy: &Path, planted: &[Plant]) -> std::io::Result<()> {
+    pub(super) fn write(&self, copy: &Path, planted: &[Plant]) -> std::io::Result<()> {
         let file = OpenOptions::new().write(true).create(true).truncate(false).mode(0o755).open(copy)?;
         if file.metadata()?.len() != self.bytes.len() as u64 {
             file.write_all_at(&self.bytes, 0)?;

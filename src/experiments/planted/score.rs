@@ -1,27 +1,28 @@
 //! What the labels of a run's defects amount to.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write;
 
 use serde::{Deserialize, Serialize};
 
+use crate::experiments::tables::Table;
+
 /// The causes of a script: each plant that alone keeps it slow, else one smallest set of plants, joined by `+`.
-pub(crate) type Label = Vec<String>;
+pub(super) type Label = Vec<String>;
 
 /// A reported defect.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Labelled {
+pub(super) struct Labelled {
     /// Of its `reduced.smt2`.
-    pub(crate) label: Label,
+    pub(super) label: Label,
     /// The plants that alone keep each of its other witnesses slow.
-    pub(crate) witnesses: Vec<Label>,
+    pub(super) witnesses: Vec<Label>,
     /// From the run's start until it was first confirmed.
-    pub(crate) seconds: f64,
+    pub(super) seconds: f64,
 }
 
 /// One row of the table.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub(crate) struct Score {
+pub(super) struct Score {
     arm: String,
     defects: usize,
     /// The seconds to each cause.
@@ -32,7 +33,7 @@ pub(crate) struct Score {
 }
 
 impl Score {
-    pub(crate) fn of(arm: &str, defects: &[Labelled]) -> Self {
+    pub(super) fn of(arm: &str, defects: &[Labelled]) -> Self {
         // A script with several causes counts for one that is reported anyway, so that it never adds a cause.
         let mut ordered: Vec<&Labelled> = defects.iter().collect();
         ordered.sort_by_key(|defect| defect.label.len());
@@ -54,26 +55,60 @@ impl Score {
     }
 }
 
-/// The scores as Markdown.
-pub(crate) fn table(scores: &[Score]) -> String {
-    let mut out =
-        "| arm | defects | causes | of one plant | defects per cause | lost by merging | seconds to each cause |\n\
-        | --- | ---: | ---: | ---: | ---: | --- | --- |\n"
-            .to_owned();
+/// The second line of the table's summary.
+pub(super) const RULE: &str = "| --- | ---: | ---: | ---: | ---: | --- | --- |";
+
+/// One row for each arm. `name` says how the names of arms and causes are written.
+pub(super) fn table(scores: &[Score], name: fn(&str) -> String) -> Table {
+    let (mut rows, mut records) = (Vec::new(), Vec::new());
     for Score { arm, defects, causes, single_plant_causes, lost } in scores {
-        let each =
-            |(cause, seconds)| if cause == arm { format!("{seconds:.0}") } else { format!("`{cause}` {seconds:.0}") };
+        let each = |(cause, seconds): (&String, &f64)| {
+            if cause == arm { format!("{seconds:.0}") } else { format!("{} {seconds:.0}", name(cause)) }
+        };
         let times = causes.iter().map(each).collect::<Vec<_>>().join(", ");
-        let lost = lost.iter().map(|cause| format!("`{cause}`")).collect::<Vec<_>>().join(", ");
-        let ratio =
-            if causes.is_empty() { String::new() } else { format!("{:.2}", *defects as f64 / causes.len() as f64) };
-        let _ = writeln!(
-            out,
-            "| `{arm}` | {defects} | {} | {single_plant_causes} | {ratio} | {lost} | {times} |",
-            causes.len()
+        let lost = lost.iter().map(|cause| name(cause)).collect::<Vec<_>>().join(", ");
+        let ratio = (!causes.is_empty()).then(|| *defects as f64 / causes.len() as f64);
+        let counts = [name(arm), defects.to_string(), causes.len().to_string(), single_plant_causes.to_string()];
+        rows.push(
+            [&counts[..], &[ratio.map(|it| format!("{it:.2}")).unwrap_or_default(), lost.clone(), times]].concat(),
         );
+        records.push([&counts[..], &[ratio.map(|it| it.to_string()).unwrap_or_default(), lost]].concat());
     }
-    out
+    let headings =
+        ["arm", "defects", "causes", "of one plant", "defects per cause", "lost by merging", "seconds to each cause"];
+    Table {
+        name: "planted".into(),
+        title: "Defects for each planted cause".into(),
+        note: "A plant is lost by merging if it explains a witness, but no reported script.".into(),
+        headings: headings.map(str::to_owned).into(),
+        rows,
+        columns: vec!["arm", "defects", "causes", "single_plant_causes", "defects_per_cause", "lost"],
+        records,
+    }
+}
+
+/// One row for each cause of each arm.
+pub(super) fn causes(scores: &[Score]) -> Table {
+    let all = |text: fn(f64) -> String| {
+        let of_arm = |score: &Score| {
+            score
+                .causes
+                .iter()
+                .map(|(cause, &seconds)| vec![score.arm.clone(), cause.clone(), text(seconds)])
+                .collect::<Vec<_>>()
+        };
+        scores.iter().flat_map(of_arm).collect()
+    };
+    let columns = ["arm", "cause", "seconds"];
+    Table {
+        name: "causes".into(),
+        title: "Seconds to each cause".into(),
+        note: "Wall time from the start of the run until its first defect with this cause was confirmed.".into(),
+        headings: columns.map(str::to_owned).into(),
+        rows: all(|seconds| format!("{seconds:.0}")),
+        columns: columns.into(),
+        records: all(|seconds| seconds.to_string()),
+    }
 }
 
 #[cfg(test)]
@@ -85,6 +120,10 @@ mod tests {
         let label = |text: &str| text.split(' ').map(str::to_owned).collect::<Label>();
         let defect = |own, other, seconds| Labelled { label: label(own), witnesses: vec![label(other)], seconds };
         let score = Score::of("all", &[defect("e a", "c", 5.0), defect("a", "d a", 9.0), defect("b+c", "a", 7.0)]);
-        assert_eq!(table(&[score]).lines().last(), Some("| `all` | 3 | 2 | 1 | 1.50 | `c` | `a` 5, `b+c` 7 |"));
+        let scores = [score];
+        let summary = table(&scores, crate::support::markdown::code);
+        assert_eq!(summary.rows, [["`all`", "3", "2", "1", "1.50", "`c`", "`a` 5, `b+c` 7"]]);
+        assert_eq!(table(&scores, str::to_owned).records, [["all", "3", "2", "1", "1.5", "c"]]);
+        assert_eq!(causes(&scores).records, [["all", "a", "5"], ["all", "b+c", "7"]]);
     }
 }

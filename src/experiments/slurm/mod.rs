@@ -18,7 +18,7 @@ use std::num::NonZeroUsize;
 use std::path::Path;
 use std::time::Duration;
 
-use super::local::{LOOK_INTERVAL, Worker};
+use super::local::{Failure, LOOK_INTERVAL, Worker};
 use super::{ExperimentError, ExperimentFolder, Overview, Phase};
 use crate::fuzzing::config::absolute;
 use crate::solvers::solver::process::Interrupt;
@@ -191,7 +191,7 @@ impl Slurm {
         tasks: &'a [(usize, String)],
     ) -> Batch<'a> {
         let Slurm { worker, options } = self;
-        Batch { root, name, title: &folder.plan().title, tasks, worker, options }
+        Batch { root, name, title: &folder.plan.title, tasks, worker, options }
     }
 
     /// Submits a script, and returns the job's number.
@@ -241,6 +241,24 @@ pub fn wait(
         }
     }
     Ok(())
+}
+
+/// The runs whose jobs are over although they are not finished.
+pub(crate) fn failures(folder: &ExperimentFolder) -> Result<Vec<Failure>, ExperimentError> {
+    let queue = Queue::read(folder)?.unwrap_or_default();
+    let mut failures = Vec::new();
+    for standing in &Overview::read(folder)?.tasks {
+        let task = standing.task.to_string();
+        if let Some(entry) = queue.of_run(&task)
+            && entry.stage == Stage::Over
+            && standing.state.phase != Phase::Finished
+        {
+            let said = entry.last_words().unwrap_or_else(|| "no log".into());
+            let reason = format!("{}; {said} ({})", entry.words, entry.log.display());
+            failures.push(Failure { task, reason, code: entry.code });
+        }
+    }
+    Ok(failures)
 }
 
 /// Takes all jobs of the experiment out of the queue, and returns their numbers. What the runs recorded stays.

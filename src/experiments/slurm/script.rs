@@ -58,7 +58,7 @@ impl Batch<'_> {
         add("");
         add("runs=(");
         for (index, name) in *tasks {
-            add(&format!("    [{index}]={name}"));
+            add(&format!("    [{index}]={}", quote(name)));
         }
         add(")");
         let command = ["experiment".to_owned(), "task".to_owned(), root.display().to_string(), "--run".to_owned()];

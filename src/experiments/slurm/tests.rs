@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::jobs::{Jobs, Submission};
 use super::queue::Job;
 use super::*;
-use crate::experiments::{Plan, Spec, Standing, TaskState};
+use crate::experiments::{Plan, Standing, TaskState};
 
 fn plan() -> Plan {
     let folder = tempfile::tempdir().unwrap();
@@ -14,7 +14,7 @@ fn plan() -> Plan {
     let spec = "title = 'T'\nbaseline = 'a'\ncompute = ['results']\n[settings]\ngenerations = 1\n[scale.s]\nrepeats = 3\n\
                 measure-limit = '2s'\n[[arm]]\nname = 'a'\n[[arm]]\nname = 'b'\n";
     std::fs::write(&path, spec).unwrap();
-    Spec::read(&path).unwrap().plan("s").unwrap()
+    Plan::specified(&path, "s").unwrap()
 }
 
 /// All runs wait, but for those that are named.
@@ -64,7 +64,7 @@ fn folders_of_one_name_have_jobs_of_different_names() {
 #[test]
 fn two_cannot_submit_at_once() {
     let root = tempfile::tempdir().unwrap();
-    let folder = ExperimentFolder::create(&root.path().join("e"), plan()).unwrap();
+    let folder = ExperimentFolder::begin(&root.path().join("e"), plan()).unwrap();
     let path = root.path().join("lock");
     let held = lock(&folder, &path).unwrap();
     assert!(matches!(lock(&folder, &path), Err(ExperimentError::Submitting { .. })));
@@ -75,7 +75,7 @@ fn two_cannot_submit_at_once() {
 #[test]
 fn a_submission_survives_in_its_file_and_one_without_a_number_is_known_by_its_name() {
     let root = tempfile::tempdir().unwrap();
-    let folder = ExperimentFolder::create(&root.path().join("e"), plan()).unwrap();
+    let folder = ExperimentFolder::begin(&root.path().join("e"), plan()).unwrap();
     assert_eq!(Jobs::read(&folder).unwrap(), Jobs::default());
     let runs = [(4, "a/003".to_owned())].into_iter().collect();
     let jobs = Jobs { submissions: vec![Submission { name: "e-1".into(), job: None, tables: None, runs }] };

@@ -3,7 +3,7 @@
 use super::Spec;
 use crate::defects::hunt::choices::StrategyName;
 use crate::experiments::arm::{check_name, is_default};
-use crate::experiments::compute::{CAMPAIGNS, COVERAGE, Compute, HUNTS};
+use crate::experiments::compute::Compute;
 
 /// What only campaigns have.
 const FUZZING: &str = "`baseline`, `measure-limit`, `triage` and `settings`";
@@ -21,35 +21,33 @@ impl Spec {
                 return Err(format!("two arms are called `{}`", arm.name));
             }
         }
-        if self.scale.is_empty() {
-            return Err("it has no [scale.NAME]".into());
-        }
+        let (name, scale) = self.scale.first_key_value().ok_or("it has no [scale.NAME]")?;
+        let kind = self.keys(name, scale).kind();
         if let Some((name, _)) = self.scale.iter().find(|(_, scale)| scale.repeats == 0) {
             return Err(format!("[scale.{name}] needs `repeats` of 1 or more"));
         }
-        let these = match (&self.hunt, &self.coverage) {
-            (None, None) => CAMPAIGNS,
-            (Some(_), None) => HUNTS,
-            (None, Some(_)) => COVERAGE,
-            (Some(_), Some(_)) => return Err("it has [hunt] and [coverage]: give only one of them".into()),
-        };
+        if self.hunt.is_some() && self.coverage.is_some() {
+            return Err("it has [hunt] and [coverage]: give only one of them".into());
+        }
+        let these = kind.name();
         if let Some(compute) = self.compute.iter().find(|compute| compute.kind() != these) {
             let (table, others) = (compute.name(), compute.kind());
             return Err(format!("the table `{table}` is for {others}, but this experiment runs {these}"));
         }
-        let covering = self.scale.values().any(|scale| !is_default(&scale.coverage))
-            || self.arm.iter().any(|arm| arm.strategy.is_some() || !arm.union.is_empty());
-        if these != COVERAGE && covering {
-            return Err("`strategy` and `union` of an arm, and `coverage`, are for coverage: give [coverage]".into());
-        }
-        match these {
-            HUNTS => self.check_hunts(),
-            COVERAGE => self.check_coverage(),
-            _ => self.check_campaigns(),
-        }
+        kind.check_spec(self)
     }
 
-    fn check_coverage(&self) -> Result<(), String> {
+    /// Refuses what only coverage has.
+    fn check_no_coverage(&self) -> Result<(), String> {
+        let covering = self.scale.values().any(|scale| !is_default(&scale.coverage))
+            || self.arm.iter().any(|arm| arm.strategy.is_some() || !arm.union.is_empty());
+        if covering {
+            return Err("`strategy` and `union` of an arm, and `coverage`, are for coverage: give [coverage]".into());
+        }
+        Ok(())
+    }
+
+    pub(in crate::experiments) fn check_coverage(&self) -> Result<(), String> {
         if self.fuzzes() {
             return Err(format!("{FUZZING} are for campaigns, and it has [coverage]"));
         }
@@ -81,7 +79,8 @@ impl Spec {
             || self.arm.iter().any(|arm| !is_default(&arm.hunt) || arm.published.is_some())
     }
 
-    fn check_campaigns(&self) -> Result<(), String> {
+    pub(in crate::experiments) fn check_campaigns(&self) -> Result<(), String> {
+        self.check_no_coverage()?;
         match &self.baseline {
             None => return Err("campaigns need a `baseline`, one of the arms".into()),
             Some(name) if self.arm.iter().all(|arm| arm.name != *name) => {
@@ -102,7 +101,8 @@ impl Spec {
         Ok(())
     }
 
-    fn check_hunts(&self) -> Result<(), String> {
+    pub(in crate::experiments) fn check_hunts(&self) -> Result<(), String> {
+        self.check_no_coverage()?;
         if self.fuzzes() {
             return Err(format!("{FUZZING} are for campaigns, and it has [hunt]"));
         }
@@ -134,6 +134,7 @@ impl Spec {
 
 #[cfg(test)]
 mod tests {
+    use super::super::plan_beside_a_seed as plan;
     use super::super::tests::{SPEC, read};
 
     #[test]
@@ -149,19 +150,19 @@ mod tests {
         assert!(complaint(&SPEC.replace("measure-limit = '2s'\n", "")).contains("a `measure-limit` above 0"));
         assert!(complaint(&SPEC.replace("'results'", "'sizes'")).contains("the table `sizes` is for hunts"));
         let alone = SPEC.replace("name = 'b'", "name = 'b'\ntriage = { budget = '1s' }");
-        assert!(read(&alone).unwrap().plan("small").unwrap_err().to_string().contains("only the scale can enable"));
+        assert!(plan(&alone).unwrap_err().to_string().contains("only the scale can enable"));
         let short = SPEC.replace("repeats = 2", "repeats = 2\ntriage = { total = '10s' }");
-        assert!(read(&short).unwrap().plan("small").unwrap_err().to_string().contains("must be above"));
+        assert!(plan(&short).unwrap_err().to_string().contains("must be above"));
         assert!(complaint(&SPEC.replace("name = 'b'", "name = 'b'\nhunt = { depth = 4 }")).contains("are for hunts"));
         let spec = read(SPEC).unwrap();
-        assert!(spec.plan("large").unwrap_err().to_string().contains("it has small"));
-        let endless = read(&SPEC.replace("solver-budget = '10s', ", "")).unwrap();
-        let mut none = spec.plan("small").unwrap();
+        assert!(spec.keys_at("large").unwrap_err().to_string().contains("it has small"));
+        let endless = SPEC.replace("solver-budget = '10s', ", "");
+        let mut none = plan(SPEC).unwrap();
         none.repeats = 0;
         assert!(none.check().unwrap_err().to_string().contains("1 repeat or more"));
-        let mut last = spec.plan("small").unwrap();
+        let mut last = plan(SPEC).unwrap();
         last.seed = u64::MAX;
         assert!(last.check().unwrap_err().to_string().contains("a smaller seed"));
-        assert!(endless.plan("small").unwrap_err().to_string().contains("would never end"));
+        assert!(plan(&endless).unwrap_err().to_string().contains("would never end"));
     }
 }

@@ -45,7 +45,7 @@ impl<'a> Answered<'a> {
     /// # Errors
     /// [`ExperimentError::NothingFinished`], [`ExperimentError::Record`].
     pub(super) fn read(folder: &'a ExperimentFolder, hunts: &Hunts) -> Result<Self, ExperimentError> {
-        let plan = folder.plan();
+        let plan = &folder.plan;
         let (mut solvers, mut runs): (Vec<SolverSpec>, Vec<(Task<'a>, Outcome)>) = (Vec::new(), Vec::new());
         for arm in &plan.arms {
             let further = hunts.config(arm)?.solvers.into_iter().filter(|solver| !solvers.contains(solver));

@@ -24,13 +24,13 @@ impl ArmRuns<'_> {
 
 /// The finished runs of an experiment.
 #[derive(Clone, Debug)]
-pub struct Collected<'a> {
+pub(crate) struct Collected<'a> {
     /// What they are runs of.
-    pub plan: &'a Plan,
+    pub(crate) plan: &'a Plan,
     /// What they have in common.
-    pub campaigns: &'a Campaigns,
+    pub(crate) campaigns: &'a Campaigns,
     /// All arms, in the order of the plan, also those without a finished run.
-    pub arms: Vec<ArmRuns<'a>>,
+    pub(crate) arms: Vec<ArmRuns<'a>>,
 }
 
 impl<'a> Collected<'a> {
@@ -38,8 +38,8 @@ impl<'a> Collected<'a> {
     ///
     /// # Errors
     /// [`ExperimentError::NothingFinished`], [`ExperimentError::Record`].
-    pub fn read(folder: &'a ExperimentFolder, campaigns: &'a Campaigns) -> Result<Self, ExperimentError> {
-        let plan = folder.plan();
+    pub(crate) fn read(folder: &'a ExperimentFolder, campaigns: &'a Campaigns) -> Result<Self, ExperimentError> {
+        let plan = &folder.plan;
         let mut arms: Vec<ArmRuns<'_>> = plan.arms.iter().map(|arm| ArmRuns { arm, runs: Vec::new() }).collect();
         for task in plan.tasks() {
             if folder.state(&task)?.phase == Phase::Finished {
@@ -57,13 +57,13 @@ impl<'a> Collected<'a> {
     }
 
     /// The arm that the others are compared with.
-    pub fn baseline(&self) -> &ArmRuns<'a> {
+    pub(crate) fn baseline(&self) -> &ArmRuns<'a> {
         // A plan's baseline is one of its arms; a plan that a user has edited falls back to the first.
         self.arms.iter().find(|arm| arm.arm.name == self.campaigns.baseline).unwrap_or(&self.arms[0])
     }
 
     /// How many runs are finished, of how many.
-    pub fn finished(&self) -> String {
+    pub(crate) fn finished(&self) -> String {
         let finished: usize = self.arms.iter().map(|arm| arm.runs.len()).sum();
         format!("{finished} of {} runs are finished", self.plan.tasks().count())
     }

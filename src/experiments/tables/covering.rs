@@ -45,7 +45,7 @@ impl<'a> Covering<'a> {
     /// # Errors
     /// [`ExperimentError::NothingFinished`], [`ExperimentError::Mixed`], [`ExperimentError::Record`].
     pub(super) fn read(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
-        let plan = folder.plan();
+        let plan = &folder.plan;
         let mut runs: Vec<(Task<'_>, Measured)> = Vec::new();
         let mut own: BTreeMap<(&str, u32), Sum> = BTreeMap::new();
         let mut first: Option<(String, u64)> = None;

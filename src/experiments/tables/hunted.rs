@@ -59,7 +59,7 @@ impl<'a> Hunted<'a> {
     /// # Errors
     /// [`ExperimentError::NothingFinished`], [`ExperimentError::Record`].
     pub(super) fn read(folder: &'a ExperimentFolder, hunts: &'a Hunts) -> Result<Self, ExperimentError> {
-        let plan = folder.plan();
+        let plan = &folder.plan;
         let mut runs = Vec::new();
         for task in plan.tasks() {
             if folder.state(&task)?.phase != Phase::Finished {

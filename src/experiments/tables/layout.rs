@@ -26,7 +26,7 @@ pub struct Table {
 
 impl Table {
     /// A table of all runs, one record each, for those who compute on: it is written as CSV alone.
-    pub(super) fn of_runs(columns: Vec<&'static str>, records: Vec<Vec<String>>) -> Table {
+    pub(in crate::experiments) fn of_runs(columns: Vec<&'static str>, records: Vec<Vec<String>>) -> Table {
         let (title, note) = (String::new(), String::new());
         Table { name: "runs".into(), title, note, headings: Vec::new(), rows: Vec::new(), columns, records }
     }

@@ -20,14 +20,15 @@ mod solved;
 
 use std::path::{Path, PathBuf};
 
-pub use collect::{ArmRuns, Collected};
+pub use collect::ArmRuns;
+pub(crate) use collect::Collected;
 pub use layout::{Format, Table};
 pub use measure::{MEASURES, Measure, TRIAGE_MEASURES};
 
 use super::ExperimentError;
 use super::compute::Compute;
 use super::folder::{ExperimentFolder, names};
-use super::plan::Runs;
+use super::{Campaigns, Hunts};
 use answers::Answered;
 use covering::Covering;
 use hunted::Hunted;
@@ -40,6 +41,16 @@ pub struct Tables<'a> {
     runs: String,
     /// The tables, in the order of the plan.
     pub all: Vec<Table>,
+    pub(super) summary: Option<Summary>,
+}
+
+/// A kind's own form of its result, for the output of `experiment run`.
+#[derive(Clone, Debug)]
+pub(super) struct Summary {
+    pub(super) markdown: String,
+    pub(super) json: String,
+    /// A file of the experiment's folder that keeps it, and that file's text.
+    pub(super) file: Option<(&'static str, String)>,
 }
 
 impl<'a> Tables<'a> {
@@ -48,61 +59,75 @@ impl<'a> Tables<'a> {
     /// # Errors
     /// [`ExperimentError::NothingFinished`], [`ExperimentError::Record`].
     pub fn of(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
-        let compute = &folder.plan().compute;
-        let mut all = Vec::new();
-        let runs = match &folder.plan().runs {
-            Runs::Campaigns(campaigns) => {
-                let collected = Collected::read(folder, campaigns)?;
-                for compute in compute {
-                    match compute {
-                        Compute::Results => all.push(results::table(&collected)),
-                        Compute::Comparison => all.extend(comparison::tables(&collected)),
-                        Compute::Relative => all.push(relative::table(&collected)),
-                        Compute::Solved => all.push(solved::table(&collected)),
-                        Compute::Fronts => all.push(fronts::table(&collected)?),
-                        // The whole comparison begins with these tables.
-                        Compute::Distinct if folder.plan().compute.contains(&Compute::Comparison) => {}
-                        Compute::Distinct => all.extend(comparison::distinct_tables(&collected)),
-                        Compute::Discovery => all.extend(discovery::tables(&collected)?),
-                        Compute::Iterations
-                        | Compute::Sizes
-                        | Compute::Deltas
-                        | Compute::Answers
-                        | Compute::Rediscovered
-                        | Compute::Coverage => {}
-                    }
-                }
-                collect::runs_csv(&collected)
+        folder.plan.kind.tables(folder)
+    }
+
+    pub(super) fn new(folder: &'a ExperimentFolder, all: Vec<Table>, runs: String) -> Self {
+        Tables { folder, runs, all, summary: None }
+    }
+
+    pub(super) fn of_campaigns(
+        folder: &'a ExperimentFolder,
+        campaigns: &'a Campaigns,
+    ) -> Result<Self, ExperimentError> {
+        let (collected, wanted, mut all) = (Collected::read(folder, campaigns)?, &folder.plan.compute, Vec::new());
+        for compute in wanted {
+            match compute {
+                Compute::Results => all.push(results::table(&collected)),
+                Compute::Comparison => all.extend(comparison::tables(&collected)),
+                Compute::Relative => all.push(relative::table(&collected)),
+                Compute::Solved => all.push(solved::table(&collected)),
+                Compute::Fronts => all.push(fronts::table(&collected)?),
+                // The whole comparison begins with these tables.
+                Compute::Distinct if wanted.contains(&Compute::Comparison) => {}
+                Compute::Distinct => all.extend(comparison::distinct_tables(&collected)),
+                Compute::Discovery => all.extend(discovery::tables(&collected)?),
+                _ => {}
             }
-            Runs::Coverage(_) => {
-                let covering = Covering::read(folder)?;
-                if compute.contains(&Compute::Coverage) {
-                    all.extend(coverage::tables(&covering)?);
-                }
-                covering.runs_csv()
-            }
-            Runs::Hunts(hunts) if hunts.defects.is_empty() => {
-                let answered = Answered::read(folder, hunts)?;
-                if compute.contains(&Compute::Answers) {
-                    all.extend(answers::tables(&answered));
-                }
-                answered.runs_csv()
-            }
-            Runs::Hunts(hunts) => {
-                let hunted = Hunted::read(folder, hunts)?;
-                for compute in compute {
-                    match compute {
-                        Compute::Iterations => all.extend(iterations::tables(&hunted)),
-                        Compute::Sizes => all.push(sizes::table(&hunted)),
-                        Compute::Deltas => all.push(deltas::table(&hunted)),
-                        Compute::Rediscovered => all.push(rediscovered::table(&hunted)),
-                        _ => {}
-                    }
-                }
-                hunted.runs_csv()
-            }
+        }
+        Ok(Tables::new(folder, all, collect::runs_csv(&collected)))
+    }
+
+    pub(super) fn of_coverage(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
+        let covering = Covering::read(folder)?;
+        let all = if folder.plan.compute.contains(&Compute::Coverage) {
+            coverage::tables(&covering)?.into()
+        } else {
+            Vec::new()
         };
-        Ok(Tables { folder, runs, all })
+        Ok(Tables::new(folder, all, covering.runs_csv()))
+    }
+
+    pub(super) fn of_hunts(folder: &'a ExperimentFolder, hunts: &'a Hunts) -> Result<Self, ExperimentError> {
+        let (wanted, mut all) = (&folder.plan.compute, Vec::new());
+        if hunts.defects.is_empty() {
+            let answered = Answered::read(folder, hunts)?;
+            if wanted.contains(&Compute::Answers) {
+                all.extend(answers::tables(&answered));
+            }
+            return Ok(Tables::new(folder, all, answered.runs_csv()));
+        }
+        let hunted = Hunted::read(folder, hunts)?;
+        for compute in wanted {
+            match compute {
+                Compute::Iterations => all.extend(iterations::tables(&hunted)),
+                Compute::Sizes => all.push(sizes::table(&hunted)),
+                Compute::Deltas => all.push(deltas::table(&hunted)),
+                Compute::Rediscovered => all.push(rediscovered::table(&hunted)),
+                _ => {}
+            }
+        }
+        Ok(Tables::new(folder, all, hunted.runs_csv()))
+    }
+
+    /// What `experiment run` prints: the summary, or else the first table.
+    pub(crate) fn headline(&self, json: bool) -> serde_json::Result<String> {
+        Ok(match (&self.summary, self.all.first()) {
+            (Some(summary), _) if json => summary.json.clone() + "\n",
+            (Some(summary), _) => summary.markdown.clone(),
+            (None, Some(first)) if json => serde_json::to_string_pretty(&first.json())? + "\n",
+            (None, first) => first.map(|first| Format::Markdown.of(first)).unwrap_or_default(),
+        })
     }
 
     /// Writes them below the experiment's folder: `tables/tables.md`, a `.tex` and a `.csv` for each, and `runs.csv`, the
@@ -119,6 +144,9 @@ impl<'a> Tables<'a> {
             }
         }
         written.push(write("runs.csv", self.runs.clone())?);
+        if let Some(Summary { file: Some((name, text)), .. }) = &self.summary {
+            written.push(self.folder.write(Path::new(name), text.as_bytes())?);
+        }
         Ok(written)
     }
 }

@@ -53,8 +53,8 @@ fn write_external(root: &Path, assertions: Option<usize>) {
 fn hunts_are_tabulated_from_what_they_recorded() {
     let scratch = tempfile::tempdir().unwrap();
     let plan: Plan = toml::from_str(PLAN).unwrap();
-    let folder = ExperimentFolder::create(&scratch.path().join("e"), plan).unwrap();
-    let root = |run: &str| folder.run(&folder.plan().named(run).unwrap());
+    let folder = ExperimentFolder::begin(&scratch.path().join("e"), plan).unwrap();
+    let root = |run: &str| folder.run(&folder.plan.named(run).unwrap());
     for (run, instances, found) in [
         ("small/d/001", 4, true),
         ("small/d/002", 8, true),
@@ -101,8 +101,8 @@ const DELTAS: &str = "title = 'T'\nreproduces = ''\ncompute = ['deltas']\nscale 
 fn reducers_are_tabulated_as_in_table_3() {
     let scratch = tempfile::tempdir().unwrap();
     let plan: Plan = toml::from_str(DELTAS).unwrap();
-    let folder = ExperimentFolder::create(&scratch.path().join("e"), plan).unwrap();
-    let root = |run: &str| folder.run(&folder.plan().named(run).unwrap());
+    let folder = ExperimentFolder::begin(&scratch.path().join("e"), plan).unwrap();
+    let root = |run: &str| folder.run(&folder.plan.named(run).unwrap());
     for (repeat, found) in [Some((10, 10)), Some((20, 20)), None].into_iter().enumerate() {
         for arm in ["ours", "theirs"] {
             write(&root(&format!("{arm}/d/{:03}", repeat + 1)), 3, found);
@@ -150,7 +150,7 @@ fn solvers_are_compared_beside_those_of_the_paper() {
     let plan: Plan = toml::from_str(COMPARISON).unwrap();
     let again: Plan = toml::from_str(&toml::to_string_pretty(&plan).unwrap()).unwrap();
     assert_eq!(again, plan);
-    let folder = ExperimentFolder::create(&scratch.path().join("e"), plan).unwrap();
+    let folder = ExperimentFolder::begin(&scratch.path().join("e"), plan).unwrap();
     let [z3, boolector, tactic] = ["z3@4.5.1", "boolector@1.5.118", "z3@4.5.1 'x=(then y)'"].map(str::to_owned);
     for run in ["plain/001", "plain/002", "arrays/001"] {
         let mut outcome = Outcome::of_one(Kind::RefutationUnsoundness, 40, 2.0);
@@ -168,7 +168,7 @@ fn solvers_are_compared_beside_those_of_the_paper() {
         let accused = [(Kind::RefutationUnsoundness, 2), (Kind::SolutionUnsoundness, 1), (Kind::InvalidModel, 4)];
         outcome.tally.accused.insert(tactic.clone(), counts(accused));
         outcome.tally.accused.insert(z3.clone(), counts([(Kind::Disagreement, 1)]));
-        let run = HuntRun::new(&folder.run(&folder.plan().named(run).unwrap()));
+        let run = HuntRun::new(&folder.run(&folder.plan.named(run).unwrap()));
         fs::create_dir_all(run.hunt()).unwrap();
         fs::write(run.hunt().join(hunt_names::HUNT), serde_json::to_string(&outcome).unwrap()).unwrap();
     }

@@ -2,16 +2,14 @@
 
 use std::io::Write;
 use std::num::NonZeroUsize;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::Duration;
 
 use super::slurm::SlurmArgs;
 use super::{Which, default_folder, is_folder, specification};
 use crate::commands::exit::Status;
-use crate::commands::job::experiment::planted;
 use crate::commands::job::experiment::run::{self as job, RunRequest};
-use crate::experiments::planted::{Planted, comparison, table};
-use crate::experiments::{Adjustments, ExperimentFolder, Spec};
+use crate::experiments::{Adjustments, ExperimentFolder, Plan};
 use crate::solvers::solver::process::Interrupt;
 use crate::support::duration::parse_duration;
 use crate::support::number::positive;
@@ -79,24 +77,19 @@ impl RunArgs {
     fn folder(&self) -> anyhow::Result<ExperimentFolder> {
         let Which { spec, scale, out } = &self.which;
         let (root, plan) = match spec {
-            Some(spec) if !is_folder(spec) => {
+            Some(spec) if !is_folder(spec) || self.which.starts_built_in() => {
                 let root = out.clone().unwrap_or_else(|| default_folder(spec, scale));
-                (root, Spec::read(&specification(spec)?)?.plan(scale)?)
+                (root, Plan::specified(&specification(spec)?, scale)?)
             }
             // A folder holds its plan: go on with that.
             _ => {
-                let folder = self.which.folder()?;
-                (folder.root().to_owned(), folder.plan().clone())
+                let folder = ExperimentFolder::read(&self.which.root()?)?;
+                (folder.root().to_owned(), folder.plan)
             }
         };
-        let mut adjustments = self.adjustments();
-        if !self.arms.is_empty()
-            && let Ok(begun) = ExperimentFolder::open(&root)
-        {
-            // A folder never loses an arm.
-            adjustments.arms.extend(begun.plan().arms.iter().map(|arm| arm.name.clone()));
-        }
-        Ok(ExperimentFolder::create(&root, adjustments.applied(plan)?)?)
+        let begun = ExperimentFolder::read(&root).into_iter().flat_map(|begun| begun.plan.arms);
+        let begun: Vec<String> = begun.map(|arm| arm.name).collect();
+        Ok(ExperimentFolder::begin(&root, self.adjustments().apply(plan, &begun)?)?)
     }
 
     /// What the command line says of the plan.
@@ -114,39 +107,6 @@ impl RunArgs {
         }
     }
 
-    /// Runs an experiment with plants, and returns its table.
-    fn run_planted(&self, spec: &Planted, named: &Path, interrupt: &Interrupt) -> anyhow::Result<String> {
-        let Self { reference, instrumented, seeds, limit, solver_budget, repeats, profiles, .. } = self;
-        let is_plain = matches!((reference, instrumented, seeds), (None, None, None))
-            && matches!((limit, solver_budget, profiles, self.engine), (None, None, None, Engine::Local));
-        anyhow::ensure!(
-            is_plain,
-            "an experiment with plants takes only --scale, --out, --jobs, --arms, --target, --seed, --repeats and --json"
-        );
-        let mut scale = spec.scale(&self.which.scale)?.clone();
-        (scale.solver, scale.seed) = (self.target.clone().unwrap_or(scale.solver), self.seed.unwrap_or(scale.seed));
-        if !self.arms.is_empty() {
-            scale.arms.clone_from(&self.arms);
-        }
-        let root = self.which.out.clone().unwrap_or_else(|| default_folder(named, &self.which.scale));
-        let place = (root.as_path(), self.jobs.map_or(0, NonZeroUsize::get));
-        scale.repeats = repeats.or(scale.repeats);
-        if !scale.searches.is_empty() {
-            let all = planted::comparison::run(spec, &scale, place, interrupt)?;
-            return Ok(if self.json {
-                serde_json::to_string_pretty(&all)? + "\n"
-            } else {
-                comparison::table(&all, scale.budget.as_secs_f64())
-            });
-        }
-        anyhow::ensure!(
-            scale.repeats.is_none() && scale.reference.is_none(),
-            "repeats and a reference need a scale with searches"
-        );
-        let scores = planted::run(spec, &scale, place, interrupt)?;
-        Ok(if self.json { serde_json::to_string_pretty(&scores)? + "\n" } else { table(&scores) })
-    }
-
     fn request(&self) -> RunRequest {
         let engine = match self.engine {
             Engine::Local => job::Engine::Local { jobs: self.jobs },
@@ -158,11 +118,5 @@ impl RunArgs {
 
 /// Runs the experiment; the first table goes to `output`.
 pub(super) fn run(args: &RunArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
-    if let Some(named) = args.which.spec.as_ref().filter(|spec| !is_folder(spec))
-        && let Some(spec) = Planted::read(&specification(named)?)?
-    {
-        output.write_all(args.run_planted(&spec, named, interrupt)?.as_bytes())?;
-        return Ok(Status::Done);
-    }
     job::run(&args.request(), &args.folder()?, interrupt, output)
 }

@@ -1,24 +1,21 @@
 //! Runs what is not finished of an experiment, here or on a cluster, and writes the tables.
 
-use std::collections::BTreeSet;
 use std::io::Write;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
 
 use anyhow::Context;
 
-use super::status::time_left;
+use super::subcommands::Subcommands;
 use crate::commands::console::Console;
 use crate::commands::exit::Status;
 use crate::experiments::local::{Failure, Local, Worker};
-use crate::experiments::slurm::{Options, Queue, Slurm, Stage, wait};
-use crate::experiments::tables::{Format, Tables};
-use crate::experiments::{ExperimentFolder, Overview, Phase, Runs};
-use crate::fuzzing::config::{Config, absolute};
+use crate::experiments::slurm::{self, Options, Slurm, wait};
+use crate::experiments::tables::Tables;
+use crate::experiments::{ExperimentFolder, Overview, Phase, status};
+use crate::fuzzing::config::absolute;
 use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, ProvisionError, find, known_profiles};
-use crate::support::failure::{ChildFailed, SolverUnusable};
+use crate::support::failure::ChildFailed;
 
 /// Where runs are made.
 #[derive(Clone, Debug)]
@@ -59,7 +56,7 @@ pub fn run(
     output: &mut dyn Write,
 ) -> anyhow::Result<Status> {
     let console = Console::new(0);
-    console.say(&format!("{} in {}", folder.plan().title, folder.root().display()));
+    console.say(&format!("{} in {}", folder.plan.title, folder.root().display()));
     let failures = match &request.engine {
         Engine::Local { jobs } => request.run_here(*jobs, folder, &console, interrupt),
         Engine::Slurm { options, wait } => {
@@ -94,32 +91,12 @@ impl RunRequest {
         console: &Console,
         interrupt: &Interrupt,
     ) -> anyhow::Result<Vec<Failure>> {
-        self.check_solvers(folder)?;
+        if !Overview::read(folder)?.is_finished() {
+            folder.plan.kind.prepare(&folder.plan, &Subcommands { profiles: self.profiles.as_deref(), interrupt })?;
+        }
         let cores = || crate::support::threads::cores().get();
         let local = Local { worker: self.worker()?, jobs: jobs.map_or_else(cores, NonZeroUsize::get) };
         Ok(local.run(folder, interrupt, &mut watch(console))?)
-    }
-
-    /// Names all solvers that the campaigns lack in one command, before each run fails for the first of them.
-    fn check_solvers(&self, folder: &ExperimentFolder) -> anyhow::Result<()> {
-        let plan = folder.plan();
-        let Runs::Campaigns(campaigns) = &plan.runs else { return Ok(()) };
-        let cache = Cache::locate()?;
-        let profiles = known_profiles(self.profiles.as_deref(), &cache)?;
-        let is_missing = |name: &String| {
-            let found = SolverSpec::parse(name).map(|spec| find(&spec, &profiles, &cache));
-            matches!(found, Ok(Err(ProvisionError::NotInstalled { .. })))
-        };
-        let mut missing = BTreeSet::new();
-        for arm in &plan.arms {
-            let Config { target, reference, instrumented, .. } = campaigns.config(arm, plan.seed)?;
-            missing.extend([target, reference].into_iter().chain(instrumented).filter(is_missing));
-        }
-        if missing.is_empty() || Overview::read(folder)?.is_finished() {
-            return Ok(());
-        }
-        let names: Vec<String> = missing.iter().map(|name| format!("\"{name}\"")).collect();
-        Err(SolverUnusable(format!("solvers are not installed; run: mulstringfuzz setup {}", names.join(" "))).into())
     }
 
     /// Writes the tables of what is finished, and says what is not.
@@ -135,14 +112,7 @@ impl RunRequest {
         if overview.count(Phase::Finished) > 0 {
             let tables = Tables::of(folder)?;
             let written = tables.write()?;
-            if let Some(first) = tables.all.first() {
-                let text = if self.json {
-                    serde_json::to_string_pretty(&first.json())? + "\n"
-                } else {
-                    Format::Markdown.of(first)
-                };
-                output.write_all(text.as_bytes()).context("cannot write the table")?;
-            }
+            output.write_all(tables.headline(self.json)?.as_bytes()).context("cannot write the table")?;
             let place = written.first().and_then(|file| file.parent()).unwrap_or(folder.root());
             tracing::info!(tables = %place.display(), "tables written");
         }
@@ -173,35 +143,10 @@ fn wait_for_jobs(folder: &ExperimentFolder, console: &Console, interrupt: &Inter
         console.say("the jobs stay in the queue: `experiment status` shows them, `experiment cancel` removes them");
         return Ok(Vec::new());
     }
-    let queue = Queue::read(folder)?.unwrap_or_default();
-    let mut failures = Vec::new();
-    for standing in &Overview::read(folder)?.tasks {
-        let task = standing.task.to_string();
-        if let Some(entry) = queue.of_run(&task)
-            && entry.stage == Stage::Over
-            && standing.state.phase != Phase::Finished
-        {
-            let said = entry.last_words().unwrap_or_else(|| "no log".into());
-            let reason = format!("{}; {said} ({})", entry.words, entry.log.display());
-            failures.push(Failure { task, reason, code: entry.code });
-        }
-    }
-    Ok(failures)
+    Ok(slurm::failures(folder)?)
 }
 
 /// Shows how far the experiment is.
 fn watch(console: &Console) -> impl FnMut(&Overview<'_>) {
-    |overview| console.status(&line(overview))
-}
-
-/// `12 of 24 runs finished, 2 running, 55 % done, about 1h10m left`.
-fn line(overview: &Overview<'_>) -> String {
-    let line = format!(
-        "{} of {} runs finished, {} running, {:.0} % done",
-        overview.count(Phase::Finished),
-        overview.tasks.len(),
-        overview.running(),
-        100.0 * overview.fraction
-    );
-    [Some(line), time_left(overview)].into_iter().flatten().collect::<Vec<_>>().join(", ")
+    |overview| console.status(&status::line(overview))
 }

@@ -1,7 +1,5 @@
-//! `bisect`: the first bad release or commit of each script. One build serves all scripts.
+//! `bisect`: the first bad release or commit of each script.
 
-mod commits;
-mod releases;
 mod stores;
 
 use std::collections::BTreeMap;
@@ -12,13 +10,12 @@ use std::time::Duration;
 use serde_json::json;
 
 use super::suite::Suite;
-use crate::defects::guard::bisection::{Bisection, Finding, Order};
-use crate::defects::guard::test::{Outcome, Test};
-use crate::defects::reports::Culprit;
+use crate::commands::job::solvers::provided;
+use crate::defects::guard::history::{Bisected, Build, Commits, Ends, History, Releases, Verdict, bisect};
 use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::SolverSpec;
 use crate::support::duration::parse_duration;
 use crate::support::number::counted;
-use crate::support::stderr::progress;
 
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = "\
@@ -54,91 +51,29 @@ pub(crate) struct Bisect {
     json: bool,
 }
 
-#[derive(Clone, Debug)]
-struct Revision {
-    name: String,
-    /// Of a commit.
-    subject: Option<String>,
-}
-
-/// Releases or commits, oldest first.
-trait History {
-    fn revisions(&self) -> &[Revision];
-
-    /// Whether a test can be run on a revision without a build.
-    fn is_free(&self, _test: &Test, _revision: usize) -> bool {
-        false
-    }
-
-    /// The outcome of each test; `Err` inside says why the revision is skipped.
-    fn test(
-        &mut self,
-        revision: usize,
-        tests: &[&Test],
-        interrupt: &Interrupt,
-    ) -> anyhow::Result<Result<Vec<Outcome>, String>>;
-
-    fn builds(&self) -> usize {
-        0
-    }
-}
-
 impl Bisect {
     pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
         let tests = self.suite.tests(true)?;
-        let (mut history, order): (Box<dyn History>, _) = match self.build.as_deref().zip(self.target.as_deref()) {
-            Some((build, target)) => {
-                (Box::new(commits::Commits::open(self, build, target, interrupt)?), Order::Halving)
+        let profiles = self.suite.profiles()?;
+        let provide = |spec: &SolverSpec| provided(spec, &profiles, interrupt);
+        let ends = Ends { good: &self.good, bad: &self.bad };
+        let mut history: Box<dyn History> = match self.build.as_deref().zip(self.target.as_deref()) {
+            Some((command, target)) => {
+                let (repo, work) = (self.repo.as_path(), self.work.as_deref());
+                let build = Build { repo, command, target, limit: self.build_limit, work };
+                Box::new(Commits::open(build, ends, &provide, interrupt)?)
             }
-            None => (Box::new(releases::Releases::of(self, interrupt)?), Order::OldestFirst),
+            None => Box::new(Releases::of(ends, &profiles, &provide, interrupt)?),
         };
-        let revisions = history.revisions().to_vec();
-        let (mut bisection, mut tried) = (Bisection::new(tests.len(), revisions.len(), order), 0);
-        let mut refusals = vec![Some(0); tests.len()];
-        while let Some((revision, open)) = bisection.next(|test, revision| history.is_free(&tests[test], revision)) {
-            tried += 1;
-            match history.test(revision, &open.iter().map(|&test| &tests[test]).collect::<Vec<_>>(), interrupt)? {
-                Ok(outcomes) => {
-                    progress!(
-                        "{}: passes {} of {}",
-                        revisions[revision].name,
-                        outcomes.iter().filter(|it| **it == Outcome::Pass).count(),
-                        counted(open.len(), "script")
-                    );
-                    for (test, outcome) in open.into_iter().zip(outcomes) {
-                        bisection.note(test, revision, outcome);
-                        // A script that no build takes must not have all commits built.
-                        refusals[test] = refusals[test]
-                            .filter(|_| outcome == Outcome::Error && order == Order::Halving)
-                            .map(|count| count + 1);
-                        if refusals[test] == Some(commits::MOST_FAILURES) {
-                            (0..revisions.len()).for_each(|it| bisection.note(test, it, Outcome::Error));
-                        }
-                    }
-                }
-                Err(why) => {
-                    progress!("{}: skipped: {why}", revisions[revision].name);
-                    (0..tests.len()).for_each(|test| bisection.note(test, revision, Outcome::Error));
-                }
-            }
-        }
-        let findings: Vec<(&Test, Finding)> =
-            tests.iter().enumerate().map(|(index, test)| (test, bisection.finding(index))).collect();
-        self.print(&findings, &revisions, (tried, history.builds()), output)?;
-        stores::record(findings.iter().filter_map(|&(test, finding)| Some((test, culprit(finding, &revisions).ok()?))))
+        let bisected = bisect(history.as_mut(), &tests, interrupt)?;
+        self.print(&bisected, output)?;
+        stores::record(&bisected.verdicts)
     }
 
-    fn print(
-        &self,
-        findings: &[(&Test, Finding)],
-        revisions: &[Revision],
-        (tried, builds): (usize, usize),
-        output: &mut dyn Write,
-    ) -> std::io::Result<()> {
+    fn print(&self, bisected: &Bisected<'_>, output: &mut dyn Write) -> std::io::Result<()> {
+        let Bisected { revisions, verdicts, tried, builds } = bisected;
         let (mut groups, mut rows) = (BTreeMap::<_, Vec<&str>>::new(), Vec::new());
-        for &(test, finding) in findings {
-            let culprit = culprit(finding, revisions);
-            let bad = if let Finding::Between(_, bad) | Finding::BadFrom(bad) = finding { Some(bad) } else { None };
+        for Verdict { test, first_bad: bad, culprit } in verdicts {
             let words = culprit.as_ref().map_or_else(Clone::clone, ToString::to_string);
             rows.push(json!({ "name": test.name, "first_bad": bad.map(|it| &revisions[it].name), "culprit": culprit.as_ref().ok(), "result": words }));
             groups.entry((culprit.is_err(), bad, words)).or_default().push(&test.name);
@@ -153,28 +88,12 @@ impl Bisect {
         for ((.., words), names) in &groups {
             writeln!(output, "{words}\n  {}", names.join("\n  "))?;
         }
-        let builds = self.build.as_ref().map(|_| format!(", {}", counted(builds, "new build"))).unwrap_or_default();
+        let builds = self.build.as_ref().map(|_| format!(", {}", counted(*builds, "new build"))).unwrap_or_default();
         writeln!(
             output,
             "{}: tried {tried} of {}{builds}",
-            counted(findings.len(), "script"),
+            counted(verdicts.len(), "script"),
             counted(revisions.len(), "revision")
         )
-    }
-}
-
-/// `Err` says why there is none.
-fn culprit(finding: Finding, revisions: &[Revision]) -> Result<Culprit, String> {
-    let name = |index: usize| revisions[index].name.clone();
-    match finding {
-        Finding::Between(good, bad) => Ok(Culprit {
-            last_good: name(good),
-            skipped: (good + 1..bad).map(name).collect(),
-            first_bad: name(bad),
-            subject: revisions[bad].subject.clone(),
-        }),
-        Finding::BadFrom(bad) => Err(format!("{} already fails, so try an older --good", name(bad))),
-        Finding::GoodUntil(good) => Err(format!("{} still passes", name(good))),
-        Finding::Untested => Err("no revision could be tested; `regress` says why".to_owned()),
     }
 }

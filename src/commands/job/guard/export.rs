@@ -10,7 +10,6 @@ use crate::commands::job::solvers::installed_verifiers;
 use crate::defects::guard::export::Format;
 use crate::defects::oracle::each_query::Judge;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
-use crate::smt::smtlib::canonical::canonical_hash;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::provision::Cache;
 use crate::support::number::counted;
@@ -42,7 +41,7 @@ impl Export {
         new_folder(&self.out)?;
         let mut names = BTreeSet::new();
         for test in &tests {
-            if self.format == Format::Z3 && !test.options.is_empty() {
+            if !test.fits(self.format) {
                 say!("warning: {} is left out, because its answers may depend on its COMMAND-LINE", test.name);
                 continue;
             }
@@ -55,8 +54,7 @@ impl Export {
                 );
                 continue;
             };
-            // Numbers of defects repeat from run to run, and the tests of all runs go into one suite.
-            let name = format!("fuzz-{:08x}", canonical_hash(&test.script) as u32);
+            let name = test.exported_name();
             for (ending, text) in test.exported(self.format, &answers)? {
                 write_atomically(&self.out.join(format!("{name}.{ending}")), text.as_bytes())?;
             }

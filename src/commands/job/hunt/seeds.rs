@@ -9,6 +9,7 @@ use sha2::{Digest, Sha256};
 
 use crate::commands::job::input::{bytes, depends_on_dialect, is_standard_input};
 use crate::commands::job::instances::scripts_at;
+use crate::defects::guard::files::half_of;
 use crate::defects::hunt::seeds::{Seeds, Unusable};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, detect, parse};
@@ -22,11 +23,6 @@ const SHOWN_AMBIGUOUS: usize = 8;
 
 /// Sets the random choice of the order of seeds apart from those that make instances.
 const ORDER: (u32, u32) = (u32::MAX, u32::MAX);
-
-/// The first half of a digest, which tells seeds apart.
-pub(in crate::commands::job) fn half_of(hash: Sha256) -> String {
-    format!("{:032x}", hash.finalize().first_chunk().map_or(0, |half| u128::from_be_bytes(*half)))
-}
 
 /// Where a seed is whose path starts at `folder`.
 fn located(folder: &Path, path: &Path) -> PathBuf {

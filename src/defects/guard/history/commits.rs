@@ -1,6 +1,6 @@
 //! The commits of a git range, built in a clone of our own. Each commit has a folder with its log, executable and outcomes.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::path::{Component, Path, PathBuf};
 use std::time::Duration;
@@ -9,29 +9,38 @@ use anyhow::{Context, bail, ensure};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use super::{Bisect, History, Revision};
-use crate::commands::job::hunt::half_of;
-use crate::commands::job::place::remove_folder;
-use crate::commands::job::solvers::provided;
+use super::git::{TOOL_SECONDS, git, range, tool};
+use super::{Ends, History, MOST_FAILURES, Provide, Revision};
+use crate::defects::guard::bisection::Order;
+use crate::defects::guard::files::{half_of, remove_folder};
 use crate::defects::guard::test::{Outcome, Test};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::InstalledProver;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::printer::{PrintOptions, print};
-use crate::solvers::solver::process::{Command, Interrupt, Limits, Run, find_program, run};
-use crate::solvers::solver::profile::{Profiles, SolverSpec};
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::Cache;
-use crate::support::failure::{self, NotWritten, SolverUnusable};
+use crate::support::failure::{NotWritten, SolverUnusable, message};
 use crate::support::shell::{quote, words};
 use crate::support::stderr::progress;
 use crate::support::storage::{read_json, write_atomically};
 
-/// If the first so many builds all fail, the command is more likely at fault than the commits.
-pub(super) const MOST_FAILURES: usize = 4;
-const GIT_SECONDS: f64 = 3600.0;
 const STATE: &str = "state.json";
-/// In a hook of git these name the user's repository, whatever folder a command runs in.
-const GIT_VARIABLES: [&str; 3] = ["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE"];
+
+/// How the commits of a repository are built.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Build<'a> {
+    pub(crate) repo: &'a Path,
+    /// For the shell.
+    pub(crate) command: &'a str,
+    /// The executable that it produces, with options.
+    pub(crate) target: &'a str,
+    /// Elapsed time after which a build counts as broken.
+    pub(crate) limit: Duration,
+    /// Where clones and builds are kept; in the cache folder if none.
+    pub(crate) work: Option<&'a Path>,
+}
 
 #[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
@@ -43,23 +52,27 @@ struct State {
     outcomes: BTreeMap<String, Outcome>,
 }
 
-pub(super) struct Commits {
+pub(crate) struct Commits<'a> {
     revisions: Vec<Revision>,
     states: Vec<State>,
     work: PathBuf,
-    build: String,
-    build_limit: Duration,
+    build: Build<'a>,
     /// Relative to the clone.
     executable: PathBuf,
     options: Vec<String>,
-    profiles: Profiles,
+    provide: Provide<'a>,
     builds: usize,
     _lock: File,
 }
 
-impl Commits {
-    pub(super) fn open(args: &Bisect, build: &str, target: &str, interrupt: &Interrupt) -> anyhow::Result<Self> {
-        let mut options = words(target)
+impl<'a> Commits<'a> {
+    pub(crate) fn open(
+        build: Build<'a>,
+        ends: Ends<'_>,
+        provide: Provide<'a>,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<Self> {
+        let mut options = words(build.target)
             .filter(|it| !it.is_empty())
             .context("--target must be a path, optionally followed by options")?;
         let executable = PathBuf::from(options.remove(0));
@@ -70,14 +83,14 @@ impl Commits {
             "--target {} must be relative to the top of the repository: the build runs in a clone",
             executable.display()
         );
-        let repo = args.repo.canonicalize().with_context(|| format!("cannot read {}", args.repo.display()))?;
+        let repo = build.repo.canonicalize().with_context(|| format!("cannot read {}", build.repo.display()))?;
         let origin = git(&repo, &["rev-parse", "--path-format=absolute", "--git-common-dir"], interrupt)?;
-        let revisions = range(&repo, [&args.good, &args.bad], interrupt)?;
-        let home = match &args.work {
+        let revisions = range(&repo, ends, interrupt)?;
+        let home = match build.work {
             Some(work) => std::path::absolute(work)?,
             None => Cache::locate()?.folder().join("bisect"),
         };
-        let work = home.join(&hash(&format!("{origin}\n{build}\n{}", executable.display()))[..12]);
+        let work = home.join(&hash(&format!("{origin}\n{}\n{}", build.command, executable.display()))[..12]);
         let lock = fs::create_dir_all(&work)
             .and_then(|()| File::create(work.join("lock")))
             .map_err(|source| NotWritten { path: work.clone(), source })?;
@@ -94,19 +107,9 @@ impl Commits {
             fs::rename(work.join("cloning"), work.join("clone"))?;
         }
         let state = |it: &Revision| read_json(&work.join(&it.name).join(STATE)).ok().flatten().unwrap_or_default();
-        let (states, profiles) = (revisions.iter().map(state).collect(), args.suite.profiles()?);
-        let mut commits = Commits {
-            revisions,
-            states,
-            work,
-            build: build.to_owned(),
-            build_limit: args.build_limit,
-            executable,
-            options,
-            profiles,
-            builds: 0,
-            _lock: lock,
-        };
+        let states = revisions.iter().map(state).collect();
+        let mut commits =
+            Commits { revisions, states, work, build, executable, options, provide, builds: 0, _lock: lock };
         // A solver may have been killed or starved.
         for state in &mut commits.states {
             state.outcomes.retain(|_, outcome| *outcome != Outcome::Error);
@@ -131,7 +134,8 @@ impl Commits {
         self.work.join(&self.revisions[revision].name)
     }
 
-    fn key(&self, Test { script, expected, limit, checks_model, .. }: &Test) -> String {
+    fn key(&self, test: &Test) -> String {
+        let Test { script, expected, limit, checks_model, .. } = test;
         hash(&format!(
             "{:?}",
             (
@@ -177,8 +181,8 @@ impl Commits {
         git(&clone, &["checkout", "--quiet", "--force", "--detach", name], interrupt)?;
         progress!("{name}: building");
         self.builds += 1;
-        let line = format!("exec >{} 2>&1\n{}", quote(&log.to_string_lossy()), self.build);
-        let ended = tool("sh", &["-c", &line], (&clone, self.build_limit.as_secs_f64()), interrupt)?;
+        let line = format!("exec >{} 2>&1\n{}", quote(&log.to_string_lossy()), self.build.command);
+        let ended = tool("sh", &["-c", &line], &clone, self.build.limit.as_secs_f64(), interrupt)?;
         let why = match () {
             () if ended.stopped.is_some() => {
                 return Ok(Err(format!("the build was killed, or reached --build-limit; see {}", log.display())));
@@ -195,7 +199,11 @@ impl Commits {
     }
 }
 
-impl History for Commits {
+impl History for Commits<'_> {
+    fn order(&self) -> Order {
+        Order::Halving
+    }
+
     fn revisions(&self) -> &[Revision] {
         &self.revisions
     }
@@ -224,9 +232,7 @@ impl History for Commits {
                 version: None,
                 options: self.options.clone(),
             });
-            let solver = match spec
-                .and_then(|spec| provided(&spec, &self.profiles, interrupt).map_err(|error| failure::message(&error)))
-            {
+            let solver = match spec.and_then(|spec| (self.provide)(&spec).map_err(|error| message(&error))) {
                 Ok(solver) => InstalledProver::new(solver),
                 Err(_) if interrupt.is_set() => bail!(OracleError::Interrupted),
                 Err(why) if self.builds >= MOST_FAILURES.min(self.revisions.len()) && !self.has_worked() => {
@@ -246,72 +252,13 @@ impl History for Commits {
     }
 }
 
-/// The good commit, and those after it on the first-parent line of the bad one.
-fn range(repo: &Path, ends: [&str; 2], interrupt: &Interrupt) -> anyhow::Result<Vec<Revision>> {
-    let [good, bad] = ends.map(|end| {
-        git(repo, &["rev-parse", "--verify", "--end-of-options", &format!("{end}^{{commit}}")], interrupt)
-            .with_context(|| format!("{end} is not a commit of {}", repo.display()))
-    });
-    let (good, bad) = (good?, bad?);
-    let is_ordered = good != bad && git(repo, &["merge-base", "--is-ancestor", &good, &bad], interrupt).is_ok();
-    ensure!(is_ordered, "--good {} is not an ancestor of --bad {}; `git merge-base` names one", ends[0], ends[1]);
-    let log = |range: &str| {
-        git(
-            repo,
-            &[
-                "log",
-                "--no-show-signature",
-                "--first-parent",
-                "--reverse",
-                "--abbrev=12",
-                "--format=%h %s",
-                range,
-                "--",
-            ],
-            interrupt,
-        )
-    };
-    let lines = log(&format!("{good}^!"))? + "\n" + &log(&format!("{good}..{bad}"))?;
-    // A commit without the good one in its history may lack a fix of it.
-    let later = git(repo, &["rev-list", "--ancestry-path", &format!("{good}..{bad}")], interrupt)?;
-    let later: BTreeSet<&str> = later.lines().chain([good.as_str()]).collect();
-    // An abbreviated name sorts just before the whole one.
-    let descends = |name| later.range::<&str, _>(name..).next().is_some_and(|it| it.starts_with(name));
-    let commits =
-        lines.lines().map(|line| line.split_once(' ').unwrap_or((line, ""))).filter(|&(name, _)| descends(name));
-    Ok(commits.map(|(name, subject)| Revision { name: name.to_owned(), subject: Some(subject.to_owned()) }).collect())
-}
-
 /// Whether a copy behaves as the executable does. A wrapper script, or a program with libraries in the clone, would run a later build.
 fn stands_alone(executable: &Path, clone: &Path, interrupt: &Interrupt) -> bool {
     let is_binary = fs::read(executable).is_ok_and(|bytes| bytes.starts_with(b"\x7fELF"));
     let is_system = |path: &str| ["/lib", "/usr/lib"].iter().any(|it| path.starts_with(it));
     is_binary
-        && tool("ldd", &[&executable.to_string_lossy()], (clone, GIT_SECONDS), interrupt)
+        && tool("ldd", &[&executable.to_string_lossy()], clone, TOOL_SECONDS, interrupt)
             .is_ok_and(|it| it.stdout_text().split(" => ").skip(1).all(is_system))
-}
-
-fn git(folder: &Path, arguments: &[&str], interrupt: &Interrupt) -> anyhow::Result<String> {
-    let ended = tool("git", arguments, (folder, GIT_SECONDS), interrupt)?;
-    ensure!(ended.succeeded(), "git {} in {}: {}", arguments[0], folder.display(), ended.stderr_text().trim());
-    Ok(ended.stdout_text().trim().to_owned())
-}
-
-fn tool(
-    program: &str,
-    arguments: &[&str],
-    (folder, seconds): (&Path, f64),
-    interrupt: &Interrupt,
-) -> anyhow::Result<Run> {
-    let environment = std::env::vars_os().filter(|(name, _)| !GIT_VARIABLES.iter().any(|it| name == it)).collect();
-    let command = Command { environment, clear_environment: true, ..Command::new(find_program(program)?) };
-    let ended = run(
-        command.args(arguments).in_folder(folder),
-        &Limits { output_bytes: 1 << 28, ..Limits::wall(seconds) },
-        interrupt,
-    )?;
-    ensure!(!interrupt.is_set(), OracleError::Interrupted);
-    Ok(ended)
 }
 
 fn hash(text: &str) -> String {

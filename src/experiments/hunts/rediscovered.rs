@@ -1,16 +1,14 @@
 //! Whether a hunt found the defect that is known: the version that has it mended says `sat` to one of the instances (STORM's
 //! RQ2).
 
-use std::path::Path;
 use std::time::Duration;
 
 use anyhow::Context;
 
 use super::shown::read;
-use crate::commands::job::solvers::provided;
 use crate::defects::hunt::outcome::{Outcome, names};
-use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
+use crate::experiments::task::Jobs;
 use crate::experiments::{Defect, HuntRun, Rediscovery};
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
@@ -21,7 +19,7 @@ use crate::solvers::solver::provision::{Cache, known_profiles};
 const LEAST_LIMIT: Duration = Duration::from_secs(30);
 
 /// Asks the version without the defect about each instance of a hunt that shows a defect of its kind, and records what it
-/// says. `false` after an interrupt, which leaves no record.
+/// says. An interrupt leaves no record.
 ///
 /// # Errors
 /// A solver that cannot be got or run, an instance that cannot be read, a record that cannot be written.
@@ -30,28 +28,23 @@ pub(super) fn ask(
     outcome: &Outcome,
     run: &HuntRun,
     limit: Duration,
-    profiles: Option<&Path>,
+    jobs: &dyn Jobs,
     interrupt: &Interrupt,
-) -> anyhow::Result<bool> {
+) -> anyhow::Result<()> {
     let spec = defect.fixed.as_ref().context("the defect is fixed in no version")?;
-    let profiles = known_profiles(profiles, &Cache::locate()?)?;
+    let profiles = known_profiles(jobs.profiles(), &Cache::locate()?)?;
     // The instance is written as the solver with the defect reads it.
     let dialect = profiles.get(&defect.solver)?.0.dialect;
-    let fixed = InstalledProver::new(provided(spec, &profiles, interrupt)?);
+    let fixed = InstalledProver::new(jobs.solver(spec)?);
     let limit = limit.max(LEAST_LIMIT);
     let mut rediscovery = Rediscovery { fixed: fixed.name().to_owned(), ..Rediscovery::default() };
     for found in outcome.defects.iter().filter(|found| found.found_as.unwrap_or(found.kind) == defect.kind) {
         let script = read(&found.folder(&run.hunt()).join(names::INSTANCE), dialect)?;
         let question = Question { script: &script, seed: None, limit, check_model: false };
-        let timed = match fixed.ask(&question, interrupt) {
-            Ok(reply) => reply.timed,
-            Err(OracleError::Interrupted) => return Ok(false),
-            Err(error) => return Err(error.into()),
-        };
+        let timed = fixed.ask(&question, interrupt)?.timed;
         rediscovery.instances += 1;
         rediscovery.sat += u64::from(timed.answer == Answer::Sat);
         rediscovery.cpu_seconds += timed.cpu_seconds;
     }
-    run.keep_rediscovery(&rediscovery)?;
-    Ok(true)
+    Ok(run.keep_rediscovery(&rediscovery)?)
 }

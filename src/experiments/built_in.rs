@@ -54,7 +54,7 @@ fn lay_out(files: &Dir<'_>, root: &Path) -> anyhow::Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::experiments::Spec;
+    use crate::experiments::Plan;
 
     #[test]
     fn every_built_in_experiment_has_its_seeds_at_every_scale() {
@@ -62,15 +62,12 @@ mod tests {
         lay_out(&FILES, folder.path()).expect("writable");
         for name in names() {
             let file = folder.path().join(format!("{name}.toml"));
-            if let Some(planted) = crate::experiments::planted::Planted::read(&file).expect(name) {
-                assert!(planted.arms(&[]).expect(name).len() > 20);
-                continue;
-            }
-            let spec = Spec::read(&file).expect(name);
-            for scale in spec.scale.keys() {
-                spec.plan(scale).expect(name);
+            let keys: toml::Table = fs::read_to_string(&file).expect(name).parse().expect(name);
+            for scale in keys["scale"].as_table().expect(name).keys() {
+                assert!(Plan::specified(&file, scale).expect(name).tasks().count() > 0);
             }
         }
+        assert!(Plan::specified(&folder.path().join("planted.toml"), "workstation").expect("a plan").arms.len() > 20);
         assert!(folder.path().join("storm/cut.smt2").is_file());
         let meant = ["table1", "table1.toml", "./table1", "table"].map(|word| named(Path::new(word)));
         assert_eq!(meant, [Some("table1"), Some("table1"), None, None]);

@@ -2,23 +2,28 @@
 
 use anyhow::{Context, bail, ensure};
 
-use super::{Bisect, History, Revision};
-use crate::commands::job::solvers::provided;
+use super::{Ends, History, Provide, Revision};
+use crate::defects::guard::bisection::Order;
 use crate::defects::guard::test::{Outcome, Test};
 use crate::defects::oracle::prover::InstalledProver;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::{Profiles, SolverSpec, Source};
 use crate::solvers::solver::provision::releases;
+use crate::support::failure::message;
 
-pub(super) struct Releases {
+pub(crate) struct Releases<'a> {
     solvers: Vec<SolverSpec>,
     revisions: Vec<Revision>,
-    profiles: Profiles,
+    provide: Provide<'a>,
 }
 
-impl Releases {
-    pub(super) fn of(args: &Bisect, interrupt: &Interrupt) -> anyhow::Result<Self> {
-        let profiles = args.suite.profiles()?;
+impl<'a> Releases<'a> {
+    pub(crate) fn of(
+        ends: Ends<'_>,
+        profiles: &Profiles,
+        provide: Provide<'a>,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<Self> {
         let released = |text: &str| {
             let spec = SolverSpec::parse(text).ok().filter(|spec| !spec.is_path());
             let known = spec.and_then(|spec| Some((profiles.get(&spec).ok()?, spec)));
@@ -26,7 +31,7 @@ impl Releases {
                 format!("{text} is not a released solver, such as z3@5.4.2; git revisions need --build and --target")
             })
         };
-        let (((_, first), good), ((profile, last), bad)) = (released(&args.good)?, released(&args.bad)?);
+        let (((_, first), good), ((profile, last), bad)) = (released(ends.good)?, released(ends.bad)?);
         ensure!(good.name == bad.name && first < last, "--good must be an older version of the solver of --bad");
         ensure!(
             good.options.is_empty() || good.options == bad.options,
@@ -40,17 +45,21 @@ impl Releases {
         let solvers: Vec<_> = versions.map(|it| SolverSpec { version: Some(it), ..bad.clone() }).collect();
         // A mistyped end must not pass for a release that is skipped.
         for end in [solvers.first(), solvers.last()].into_iter().flatten() {
-            provided(end, &profiles, interrupt)?;
+            provide(end)?;
         }
         Ok(Releases {
             revisions: solvers.iter().map(|it| Revision { name: it.to_string(), subject: None }).collect(),
             solvers,
-            profiles,
+            provide,
         })
     }
 }
 
-impl History for Releases {
+impl History for Releases<'_> {
+    fn order(&self) -> Order {
+        Order::OldestFirst
+    }
+
     fn revisions(&self) -> &[Revision] {
         &self.revisions
     }
@@ -61,8 +70,8 @@ impl History for Releases {
         tests: &[&Test],
         interrupt: &Interrupt,
     ) -> anyhow::Result<Result<Vec<Outcome>, String>> {
-        let solver = match provided(&self.solvers[revision], &self.profiles, interrupt) {
-            Err(error) if !interrupt.is_set() => return Ok(Err(crate::support::failure::message(&error))),
+        let solver = match (self.provide)(&self.solvers[revision]) {
+            Err(error) if !interrupt.is_set() => return Ok(Err(message(&error))),
             solver => InstalledProver::new(solver?),
         };
         tests.iter().map(|test| Ok(test.run(&solver, interrupt)?.outcome)).collect::<anyhow::Result<_>>().map(Ok)

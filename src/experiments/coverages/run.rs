@@ -6,12 +6,12 @@ use std::path::Path;
 use anyhow::Context;
 use sha2::{Digest, Sha256};
 
-use crate::commands::exit::Status;
-use crate::commands::job::hunt::{SeedFiles, half_of};
+use crate::defects::guard::files::half_of;
 use crate::defects::hunt::chains::Chains;
 use crate::defects::hunt::parameters::MutantParameters;
 use crate::defects::hunt::seeds::Unusable;
 use crate::defects::hunt::source::{INSTANCES_A_ROUND, Source, Storm, StormSettings};
+use crate::experiments::task::Jobs;
 use crate::experiments::{Arm, CoverageConfig, CoverageRun, Coverages, Measured, Progress};
 use crate::smt::operator::storm::Bounds;
 use crate::smt::smtlib::fragment::Fragment;
@@ -27,7 +27,6 @@ use crate::support::isolate::isolated;
 use crate::support::storage::RunDirectory;
 
 /// A measurement to be made.
-#[derive(Clone, Copy, Debug)]
 pub(super) struct Covering<'a> {
     /// What it is part of.
     pub(super) coverages: &'a Coverages,
@@ -35,20 +34,19 @@ pub(super) struct Covering<'a> {
     pub(super) arm: &'a Arm,
     /// Decides all that is random.
     pub(super) seed: u64,
-    /// A file with more solver profiles.
-    pub(super) profiles: Option<&'a Path>,
+    pub(super) jobs: &'a dyn Jobs,
 }
 
 impl Covering<'_> {
     /// Measures, in a folder that no other process works in, or goes on after the last seed that was done.
-    pub(super) fn run(&self, root: &Path, interrupt: &Interrupt) -> anyhow::Result<Status> {
+    pub(super) fn run(&self, root: &Path, interrupt: &Interrupt) -> anyhow::Result<()> {
         let config = self.coverages.config()?;
         let _alone = RunDirectory::claim(root)?;
         let run = CoverageRun::new(root);
         if run.measured()?.is_some() {
-            return Ok(Status::Done);
+            return Ok(());
         }
-        let seeds = SeedFiles::list(Path::new(""), &config.seeds)?.all();
+        let seeds = self.jobs.seeds(&config.seeds)?;
         anyhow::ensure!(!seeds.is_empty(), "no seed script can be read");
         let observe = self.observe(&config, interrupt)?;
         let instrumented = observe.instrumented.as_ref().context("there is an instrumented solver")?;
@@ -74,7 +72,7 @@ impl Covering<'_> {
             progress.left_out += usize::from(scripts.is_empty());
             for script in &scripts {
                 if interrupt.is_set() {
-                    return Ok(Status::Interrupted);
+                    return Ok(());
                 }
                 let answered = observe.answered(script, interrupt)?.context("there is an instrumented solver")?;
                 progress.scripts += 1;
@@ -90,12 +88,12 @@ impl Covering<'_> {
         }
         let solver = instrumented.solver.label();
         run.finish(&Measured { solver, totals: coverage.totals(), progress })?;
-        Ok(Status::Done)
+        Ok(())
     }
 
     fn observe(&self, config: &CoverageConfig, interrupt: &Interrupt) -> anyhow::Result<Observe> {
         let cache = Cache::locate()?;
-        let solver = find(&config.solver, &known_profiles(self.profiles, &cache)?, &cache)?;
+        let solver = find(&config.solver, &known_profiles(self.jobs.profiles(), &cache)?, &cache)?;
         let instrumented = Instrumented::open(solver, &maps(&cache), interrupt)?;
         Ok(Observe {
             instrumented: Some(instrumented),

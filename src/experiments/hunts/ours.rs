@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use super::shown::{Asked, Shown, read};
+use super::shown::{Asked, Provers, Shown, read};
 use crate::defects::hunt::outcome::names;
 use crate::defects::reduce::property::Meter;
 use crate::defects::reduce::strategy::{Freedom, Strategy};
@@ -24,13 +24,14 @@ pub(super) fn reduce(
     instance: &Path,
     run: &HuntRun,
     shown: &Shown,
+    provers: &Provers,
     interrupt: &Interrupt,
 ) -> anyhow::Result<bool> {
-    let (provers, meter) = (shown.provers(interrupt)?, Meter::default());
-    let asked = shown.asked(&provers, &meter);
+    let meter = Meter::default();
+    let asked = shown.asked(provers, &meter);
     let folder = run.external();
     fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
-    let Some(record) = recorded(strategy, instance, &folder, &asked, (&meter, shown.allowance), interrupt)? else {
+    let Some(record) = recorded(strategy, instance, &folder, &asked, &meter, shown.allowance, interrupt)? else {
         return Ok(false);
     };
     write_atomically(&run.external_record(), serde_json::to_string_pretty(&record)?.as_bytes())?;
@@ -43,7 +44,8 @@ fn recorded(
     instance: &Path,
     folder: &Path,
     asked: &Asked<'_>,
-    (meter, allowance): (&Meter, Duration),
+    meter: &Meter,
+    allowance: Duration,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Option<External>> {
     let script = read(instance, asked.dialect)?;
@@ -95,7 +97,7 @@ mod tests {
         fs::write(&instance, INSTANCE).unwrap();
         let (meter, limit) = (Meter::default(), Duration::from_secs(1));
         let asked = Asked::wrong_unsat(wrong, &RIGHT, limit, &meter);
-        let record = recorded(Strategy::DeltaSmt, &instance, folder.path(), &asked, (&meter, allowance), interrupt);
+        let record = recorded(Strategy::DeltaSmt, &instance, folder.path(), &asked, &meter, allowance, interrupt);
         (record.unwrap(), fs::read_to_string(folder.path().join(names::REDUCED)).ok())
     }
 

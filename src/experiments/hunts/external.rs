@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use anyhow::{Context, bail, ensure};
 
-use super::shown::{Asked, Shown};
+use super::shown::{Asked, Provers, Shown};
 use crate::defects::hunt::outcome::names;
 use crate::defects::reduce::property::Meter;
 use crate::experiments::{External, HuntRun};
@@ -50,13 +50,12 @@ impl<'a> Reducer<'a> {
         instance: &Path,
         run: &HuntRun,
         shown: &Shown,
+        provers: &Provers,
         interrupt: &Interrupt,
     ) -> anyhow::Result<bool> {
-        // Before it runs: a solver that is missing is no failure of the reducer.
-        let provers = shown.provers(interrupt)?;
         let test = shown.test(&std::env::current_exe().context("cannot find this program")?);
         let meter = Meter::default();
-        let asked = shown.asked(&provers, &meter);
+        let asked = shown.asked(provers, &meter);
         Reduction { run, instance, test, asked, allowance: shown.allowance }.by(self, interrupt)
     }
 }

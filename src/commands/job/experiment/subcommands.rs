@@ -1,0 +1,129 @@
+//! The subcommands that the runs of an experiment are made of.
+
+use std::num::NonZeroUsize;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use crate::commands::console::Console;
+use crate::commands::job::fuzz::{self, Asked};
+use crate::commands::job::hunt::{self, HuntRequest, SeedFiles};
+use crate::commands::job::input::read_script;
+use crate::commands::job::recorded::{check_same, load_theories, recorded};
+use crate::commands::job::solvers::provided;
+use crate::commands::job::triage::{Extent, TriageRequest, triaged};
+use crate::defects::hunt::parameters::{FormulaParameters, MutantParameters, StormParameters};
+use crate::defects::reports::List;
+use crate::experiments::task::{HuntOrder, Jobs};
+use crate::fuzzing::campaign::Reserve;
+use crate::fuzzing::config::Settings;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::SolverSpec;
+use crate::solvers::solver::provision::{Cache, find, known_profiles};
+use crate::support::storage::RunDirectory;
+
+pub(super) struct Subcommands<'a> {
+    pub(super) profiles: Option<&'a Path>,
+    pub(super) interrupt: &'a Interrupt,
+}
+
+impl Jobs for Subcommands<'_> {
+    fn profiles(&self) -> Option<&Path> {
+        self.profiles
+    }
+
+    fn solver(&self, spec: &SolverSpec) -> anyhow::Result<Solver> {
+        provided(spec, &known_profiles(self.profiles, &Cache::locate()?)?, self.interrupt)
+    }
+
+    fn solvers_of(&self, root: &Path) -> anyhow::Result<[Solver; 2]> {
+        let cache = Cache::locate()?;
+        let known = known_profiles(self.profiles, &cache)?;
+        let (config, environment) = recorded(root)?;
+        load_theories(&config)?;
+        let solver = |name: &str, role: &str| {
+            let solver = find(&SolverSpec::parse(name)?, &known, &cache)?;
+            check_same(&environment, role, &solver)?;
+            anyhow::Ok(solver)
+        };
+        Ok([solver(&config.target, "target")?, solver(&config.reference, "reference")?])
+    }
+
+    fn script(&self, file: &Path) -> anyhow::Result<Script> {
+        Ok(read_script(file)?.0)
+    }
+
+    fn seeds(&self, paths: &[PathBuf]) -> anyhow::Result<Vec<(String, Script)>> {
+        Ok(SeedFiles::list(Path::new(""), paths)?.all())
+    }
+
+    fn fuzz(&self, root: &Path, settings: Settings, threads: NonZeroUsize) -> anyhow::Result<()> {
+        let asked = Asked {
+            settings,
+            screening: fuzz::ScreeningAsked::default(),
+            profiles: self.profiles,
+            known: &[],
+            jobs: threads.get(),
+            reserve: Reserve::default(),
+        };
+        let console = Console::new(threads.get());
+        let report = if RunDirectory::is_begun(root) {
+            fuzz::resume(asked, root, self.interrupt, &console)
+        } else {
+            fuzz::begin(asked, root, self.interrupt, &console)
+        };
+        console.close();
+        report.map(drop)
+    }
+
+    fn triage(&self, root: &Path, budget: Duration, confirm_limit: Option<Duration>) -> anyhow::Result<List> {
+        let (config, _) = recorded(root)?;
+        let request = TriageRequest {
+            confirm_limit,
+            budget: Some(budget),
+            no_explain: true,
+            extent: Extent::Counts,
+            ..TriageRequest::of_run(root, &config, self.profiles)?
+        };
+        triaged(&request, None, self.interrupt, None)
+    }
+
+    fn hunt(&self, order: &HuntOrder<'_>) -> anyhow::Result<()> {
+        let &HuntOrder { ref folder, resumes, config, defect, seed } = order;
+        let request = HuntRequest {
+            seeds: defect.map(|defect| defect.seeds.clone()).unwrap_or_default(),
+            strategy: config.strategy,
+            solvers: defect.map_or(config.solvers.clone(), |defect| defect.asked(config.strategy)),
+            options: None,
+            check_sat_using: config.check_sat_using,
+            out: Some(folder.clone()),
+            resume: resumes.then(|| folder.clone()),
+            instances: Some(config.instances),
+            budget: None,
+            time: None,
+            until: defect.filter(|defect| defect.fixed.is_none()).map(|defect| defect.kind),
+            limit: Some(config.limit),
+            shuffle: false,
+            models_from: None,
+            storm: StormParameters {
+                depth: config.bounds.depth,
+                assertions: config.bounds.assertions,
+                incremental: config.incremental,
+            },
+            mutants: MutantParameters { chain: config.chain, ..MutantParameters::default() },
+            fuzzsmt: FormulaParameters {
+                generator: config.preset.name.to_owned(),
+                parameters: config.formulas,
+                ..FormulaParameters::default()
+            },
+            minimise: config.minimise,
+            seed,
+            // One core: so many tasks as there are cores run side by side.
+            jobs: NonZeroUsize::MIN,
+            profiles: self.profiles.map(Path::to_owned),
+            lists: None,
+        };
+        hunt::run(&request, self.interrupt).map(drop)
+    }
+}

@@ -1,0 +1,5 @@
+//! Experiments as the releases offered and stored them.
+
+pub(crate) mod folder;
+pub(crate) mod plan;
+pub(crate) mod planted_folder;

@@ -1,0 +1,47 @@
+//! What a bisection adds to the defect stores that its scripts come from.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
+use super::history::Verdict;
+use super::suite::Files;
+use crate::defects::reports::Culprit;
+use crate::defects::store::{Entry, Fact, Store};
+use crate::support::storage::names;
+
+/// A witness lies so deep below a store at most: `RUN/triage/clusters/NNN/witnesses/FILE`.
+const DEEPEST: usize = 5;
+
+/// Culprits by the text of their scripts.
+pub(crate) type Culprits = BTreeMap<String, Culprit>;
+
+/// The culprits for each folder with a store.
+pub(crate) fn by_store(verdicts: &[Verdict<'_>], files: &dyn Files) -> anyhow::Result<BTreeMap<PathBuf, Culprits>> {
+    let mut all = BTreeMap::<PathBuf, Culprits>::new();
+    for Verdict { test, culprit, .. } in verdicts {
+        let Ok(culprit) = culprit else { continue };
+        let file = std::path::absolute(&test.file)?;
+        if let Some(home) = file.ancestors().take(DEEPEST + 1).find(|it| it.join(names::STORE).is_file()) {
+            all.entry(home.to_owned()).or_default().insert(files.text(&test.file)?, culprit.clone());
+        }
+    }
+    Ok(all)
+}
+
+/// Notes the culprits that tell the store something new.
+pub(crate) fn note(store: &mut Store, culprits: &Culprits) {
+    let new = |entry: &Entry| {
+        let culprit = culprits.get(&store.setting().text(entry.witness())).filter(|_| !entry.found.is_known)?;
+        // A commit says more than a release.
+        let is_news = entry
+            .culprit
+            .as_ref()
+            .is_none_or(|old| old != culprit && culprit.subject.is_some() >= old.subject.is_some());
+        is_news.then(|| Fact::Bisected(culprit.clone()))
+    };
+    for (id, fact) in store.entries().iter().map(new).enumerate().collect::<Vec<_>>() {
+        if let Some(fact) = fact {
+            store.note(id, fact);
+        }
+    }
+}

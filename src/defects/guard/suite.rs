@@ -1,0 +1,200 @@
+//! Which tests a list of scripts stands for: their expected answers and limits, and the further witnesses of their defects.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use anyhow::ensure;
+use serde::Deserialize;
+
+use super::test::Test;
+use crate::defects::hunt::outcome::Defect as Finding;
+use crate::defects::oracle::correctness::Kind;
+use crate::defects::oracle::performance::Confirmed;
+use crate::defects::store::Store;
+use crate::defects::store::views::{INSTANCE, REPORT_JSON, WITNESSES};
+use crate::smt::operator::declarations::is_status;
+use crate::smt::smtlib::canonical::canonical_hash;
+use crate::smt::smtlib::script::{Command, Script};
+use crate::solvers::solver::answer::Answer;
+use crate::support::storage::{names, read_json};
+
+/// The limit of a script that has none on record.
+const LIMIT: Duration = Duration::from_secs(5);
+/// Further witnesses of one defect that are taken, the smallest first.
+const MOST_WITNESSES: usize = 8;
+const FINDING_JSON: &str = "finding.json";
+
+/// Reads users' files. The dialect of a script may depend on the run that it lies in, which this folder does not know.
+pub(crate) trait Files {
+    fn text(&self, file: &Path) -> anyhow::Result<String>;
+
+    /// The script that `text` is. It has a query.
+    fn script(&self, file: &Path, text: &str) -> anyhow::Result<Script>;
+
+    fn scripts_in(&self, folder: &Path) -> anyhow::Result<Vec<PathBuf>>;
+}
+
+/// How scripts become tests.
+pub(crate) struct Suite<'a> {
+    pub(crate) files: &'a dyn Files,
+    /// The paths that the user named. A script among them stands for itself alone.
+    pub(crate) named: &'a [PathBuf],
+    /// Replaces the limits on record.
+    pub(crate) limit: Option<Duration>,
+    /// Whether witnesses that were not confirmed are tests too.
+    pub(crate) all_witnesses: bool,
+}
+
+impl Suite<'_> {
+    /// The test of each script, followed by those of its defect's other witnesses.
+    pub(crate) fn tests(&self, scripts: &[PathBuf]) -> anyhow::Result<Vec<Test>> {
+        let (mut tests, mut stores) = (Vec::new(), BTreeMap::new());
+        for file in scripts {
+            let best = self.test(file)?;
+            let folder = file.with_file_name(WITNESSES);
+            let has_others = file.ends_with(names::REDUCED) && !self.named.contains(file) && folder.is_dir();
+            let mut others = if has_others { self.files.scripts_in(&folder)? } else { Vec::new() };
+            others.sort_by_cached_key(|it| it.metadata().map_or(0, |it| it.len()));
+            tests.push(best.clone());
+            let Some(home) = file.ancestors().nth(3).filter(|_| !others.is_empty()) else { continue };
+            let confirmed = stores.entry(home.to_owned()).or_insert_with(|| confirmed_in(home));
+            for (place, other) in others.iter().enumerate() {
+                let test = Test { limit: best.limit, checks_model: false, ..self.test(other)? };
+                if (self.all_witnesses && place < MOST_WITNESSES) || confirmed.contains(&canonical_hash(&test.script)) {
+                    tests.push(test);
+                }
+            }
+        }
+        Ok(tests)
+    }
+
+    fn test(&self, file: &Path) -> anyhow::Result<Test> {
+        let text = self.files.text(file)?;
+        let mut script = self.files.script(file, &text)?;
+        let beside = Some(file.with_extension("expected.out")).filter(|it| it.is_file());
+        let beside = beside.map(|it| self.files.text(&it)).transpose()?;
+        let expected = expected(file, &text, beside.as_deref(), &script)?;
+        // A solver would turn a wrong answer into an error.
+        script.commands.retain(|it| !matches!(it, Command::Other(text) if is_status(*text)));
+        let folder =
+            file.parent().filter(|_| file.ends_with(names::REDUCED) && file.with_file_name(INSTANCE).is_file());
+        let name = folder.filter(|it| !it.as_os_str().is_empty()).unwrap_or(file).display().to_string();
+        let mut test = Test {
+            name,
+            file: file.to_owned(),
+            script,
+            expected,
+            options: directives(&text, "COMMAND-LINE:")
+                .take(1)
+                .flat_map(str::split_whitespace)
+                .map(str::to_owned)
+                .collect(),
+            limit: LIMIT,
+            checks_model: true,
+            found_in: None,
+        };
+        if let Some(confirmed) = folder.and_then(report_in).and_then(|report| report.confirmed) {
+            // What is only slower may be answered just after the limit.
+            test.limit = confirmed.settings.search_limit / if confirmed.answered_after().is_some() { 2 } else { 1 };
+            (test.checks_model, test.found_in) = (false, confirmed.target.parse().ok());
+            test.expected.pop();
+            test.expected.push(confirmed.verification.is_verified().then_some(confirmed.answer));
+        } else if let Some(finding) = folder.and_then(finding_in) {
+            test.found_in = finding.solvers.first().and_then(|it| it.parse().ok());
+            let query = finding
+                .because
+                .split_once("unsat to query ")
+                .and_then(|(_, rest)| rest.split(',').next()?.parse().ok())
+                .unwrap_or(1_usize);
+            if let Some(expected) =
+                test.expected.get_mut(query.saturating_sub(1)).filter(|_| finding.kind == Kind::RefutationUnsoundness)
+            {
+                *expected = Some(Answer::Sat);
+            }
+        }
+        Ok(Test { limit: self.limit.unwrap_or(test.limit), ..test })
+    }
+}
+
+/// What a test needs of a defect's report.
+#[derive(Deserialize)]
+struct Report {
+    /// The key is required: a report without it does not say that the defect is unconfirmed.
+    #[serde(deserialize_with = "Option::deserialize")]
+    confirmed: Option<Confirmed>,
+    confirmed_by_run: Option<bool>,
+}
+
+fn report_in(folder: &Path) -> Option<Report> {
+    read_json(&folder.join(REPORT_JSON)).ok()?
+}
+
+fn finding_in(folder: &Path) -> Option<Finding> {
+    #[derive(Deserialize)]
+    struct Record {
+        defect: Finding,
+    }
+    Some(read_json::<Record>(&folder.join(FINDING_JSON)).ok()??.defect)
+}
+
+/// Whether the folder is that of one defect or finding.
+pub(crate) fn is_defect(folder: &Path) -> bool {
+    folder.join(INSTANCE).is_file()
+        && [REPORT_JSON, "defect.json", FINDING_JSON].iter().any(|it| folder.join(it).is_file())
+}
+
+/// The script that tests the defect in a folder. An unconfirmed defect has none, and neither has a mere disagreement.
+pub(crate) fn script_of(folder: &Path) -> Option<PathBuf> {
+    let is_unconfirmed =
+        report_in(folder).is_some_and(|it| it.confirmed.is_none() && it.confirmed_by_run != Some(true));
+    if is_unconfirmed || finding_in(folder).is_some_and(|it| it.kind == Kind::Disagreement) {
+        return None;
+    }
+    [names::REDUCED, INSTANCE].map(|it| folder.join(it)).into_iter().find(|it| it.is_file())
+}
+
+/// Whether the script belongs to a finding about the solver of this label.
+pub(crate) fn is_about(script: &Path, solver: &str) -> bool {
+    script.parent().and_then(finding_in).is_some_and(|finding| finding.solvers.iter().any(|it| it == solver))
+}
+
+/// What a script says of its answers: by `; EXPECT:` lines, the text of a file `NAME.expected.out` `beside` it, or `:status`.
+fn expected(file: &Path, text: &str, beside: Option<&str>, script: &Script) -> anyhow::Result<Vec<Option<Answer>>> {
+    let commented = directives(text, "EXPECT:").filter(|_| beside.is_none());
+    let listed: Vec<_> =
+        commented.chain(beside.iter().flat_map(|it| it.lines())).filter_map(Answer::said).map(Some).collect();
+    let queries = script.queries().count();
+    if !listed.is_empty() {
+        ensure!(
+            listed.len() == queries,
+            "{}: expected answers ({}) and queries ({queries}) differ in number",
+            file.display(),
+            listed.len()
+        );
+        return Ok(listed);
+    }
+    let status = |command: &Command| match command {
+        Command::Other(text) if is_status(*text) => {
+            text.as_str().split([' ', ')', '\n']).find_map(Answer::said).filter(Answer::is_solved)
+        }
+        _ => None,
+    };
+    Ok(script
+        .commands
+        .split(Command::is_query)
+        .take(queries)
+        .map(|before| before.iter().rev().find_map(status))
+        .collect())
+}
+
+/// What follows `name` in the comments that begin with it.
+fn directives<'a>(text: &'a str, name: &'a str) -> impl Iterator<Item = &'a str> {
+    text.lines().filter_map(move |line| line.strip_prefix(';')?.trim_start().strip_prefix(name))
+}
+
+/// The scripts that were each reported as a defect. They stay tests when their causes turn out to be one.
+fn confirmed_in(home: &Path) -> Vec<u128> {
+    let store = Store::read(home).ok().flatten();
+    store.iter().flat_map(Store::entries).filter(|it| it.is_confirmed()).map(|it| canonical_hash(it.script())).collect()
+}

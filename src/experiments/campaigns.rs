@@ -1,0 +1,169 @@
+//! Experiments of campaigns: searches for slow scripts, the measurement of their result sets, and their triage.
+
+mod run;
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+
+use super::compute::CAMPAIGNS;
+use super::kind::{Estimate, Kind};
+use super::plan_file::PlanFile;
+use super::tables::Tables;
+use super::task::{Jobs, TaskRun};
+use super::{Adjustments, Arm, ExperimentError, ExperimentFolder, Plan, Spec, Task, TaskState, TriageSettings};
+use crate::fuzzing::config::{Config, ConfirmSettings, Settings};
+use crate::solvers::solver::profile::SolverSpec;
+use crate::solvers::solver::provision::{Cache, ProvisionError, find, known_profiles};
+use crate::support::failure::SolverUnusable;
+
+/// What an experiment of campaigns has besides its arms.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Campaigns {
+    /// The arm that the others are compared with.
+    pub baseline: String,
+    /// CPU time of both solvers for each member of a result set.
+    pub measure_limit: Duration,
+    /// What the triage after each search may spend, if there is one.
+    pub triage: TriageSettings,
+    /// What all runs have in common.
+    pub settings: Settings,
+}
+
+impl Campaigns {
+    /// What a run of an arm is told. Candidates are not confirmed during the run: the CPU time is for the search, and
+    /// every member of the result set is measured afterwards.
+    pub fn settings(&self, arm: &Arm, seed: u64) -> Settings {
+        let fixed = Settings {
+            seed: Some(seed),
+            confirm: ConfirmSettings { enabled: Some(false), ..ConfirmSettings::default() },
+            ..Settings::default()
+        };
+        fixed.or(arm.settings.clone()).or(self.settings.clone())
+    }
+
+    /// The configuration of a run, as far as it is known before solvers are asked.
+    ///
+    /// # Errors
+    /// [`ExperimentError::Config`].
+    pub fn config(&self, arm: &Arm, seed: u64) -> Result<Config, ExperimentError> {
+        let config = Config::resolve(self.settings(arm, seed));
+        config.map_err(|source| ExperimentError::Config { arm: arm.name.clone(), source })
+    }
+
+    /// What the triage of an arm's runs may spend; none if there is none.
+    pub fn triage(&self, arm: &Arm) -> Option<TriageSettings> {
+        Some(arm.triage.or(self.triage)).filter(TriageSettings::is_wanted)
+    }
+
+    /// Whether runs are triaged: those of all arms, or of none.
+    pub fn triages(&self) -> bool {
+        self.triage.is_wanted()
+    }
+}
+
+impl Kind for Campaigns {
+    fn name(&self) -> &'static str {
+        CAMPAIGNS
+    }
+
+    fn store(&self, file: &mut PlanFile) {
+        file.baseline = Some(self.baseline.clone());
+        file.measure_limit = Some(self.measure_limit);
+        file.triage = self.triage;
+        file.settings = self.settings.clone();
+    }
+
+    fn baseline(&self) -> Option<&str> {
+        Some(&self.baseline)
+    }
+
+    fn check_spec(&self, spec: &Spec) -> Result<(), String> {
+        spec.check_campaigns()
+    }
+
+    fn check_plan(&self, plan: &Plan) -> Result<(), ExperimentError> {
+        for arm in &plan.arms {
+            let config = self.config(arm, plan.seed)?;
+            let stop = config.stop;
+            let ends = stop.solver_budget.is_some()
+                || stop.budget.is_some()
+                || stop.evaluations.is_some()
+                || stop.generations.is_some();
+            if !ends {
+                return Err(ExperimentError::Endless { arm: arm.name.clone() });
+            }
+            let checked = match self.triage(arm) {
+                Some(_) if !self.triages() => {
+                    Err("only the scale can enable `triage`, which then applies to all arms".into())
+                }
+                Some(triage) => triage.check(&stop, config.limit),
+                None => Ok(()),
+            };
+            checked.map_err(|reason| ExperimentError::Triage { arm: arm.name.clone(), reason })?;
+        }
+        Ok(())
+    }
+
+    fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn Kind>> {
+        adjustments.only(&["--target", "--reference", "--instrumented", "--limit", "--solver-budget"], CAMPAIGNS)?;
+        let Adjustments { target, reference, instrumented, limit, solver_budget, .. } = adjustments.clone();
+        let given = Settings { target, reference, instrumented, limit, solver_budget, ..Settings::default() };
+        Ok(Arc::new(Campaigns { settings: given.or(self.settings.clone()), ..self.clone() }))
+    }
+
+    /// A triage may come where there was none.
+    fn continues(&self, plan: &Plan, earlier: &Plan) -> Result<(), String> {
+        let before: &Campaigns = plan.at_same_scale(earlier)?;
+        if self.measure_limit != before.measure_limit {
+            return Err("the measure limit".into());
+        }
+        plan.check_extends(earlier, |now, then| {
+            let triaged = before.triage(then);
+            self.settings(now, plan.seed) == before.settings(then, earlier.seed)
+                && (triaged.is_none() || self.triage(now) == triaged)
+        })
+    }
+
+    fn state(&self, root: &Path, task: &Task<'_>) -> Result<TaskState, ExperimentError> {
+        TaskState::of(root, self.measure_limit, self.triage(task.arm).is_some())
+    }
+
+    fn estimate(&self, plan: &Plan, task: &Task<'_>, _: &TaskState) -> Result<Estimate, ExperimentError> {
+        let config = self.config(task.arm, plan.seed_of(task.repeat))?;
+        let search = config.stop.solver_budget.or(config.stop.budget).map(|budget| budget.as_secs_f64());
+        // A guess: the target answers half of a result set at once, and the other half not at all.
+        let measurement = f64::from(config.population) / 2.0 * self.measure_limit.as_secs_f64();
+        let triage = self.triage(task.arm).map(|triage| triage.allowance(search.unwrap_or(0.0)).as_secs_f64());
+        Ok(Estimate { search, measurement, triage: triage.unwrap_or(0.0) })
+    }
+
+    /// Names all missing solvers in one command.
+    fn prepare(&self, plan: &Plan, jobs: &dyn Jobs) -> anyhow::Result<()> {
+        let cache = Cache::locate()?;
+        let profiles = known_profiles(jobs.profiles(), &cache)?;
+        let is_missing = |name: &String| {
+            let found = SolverSpec::parse(name).map(|spec| find(&spec, &profiles, &cache));
+            matches!(found, Ok(Err(ProvisionError::NotInstalled { .. })))
+        };
+        let mut missing = BTreeSet::new();
+        for arm in &plan.arms {
+            let Config { target, reference, instrumented, .. } = self.config(arm, plan.seed)?;
+            missing.extend([target, reference].into_iter().chain(instrumented).filter(is_missing));
+        }
+        if missing.is_empty() {
+            return Ok(());
+        }
+        let names: Vec<String> = missing.iter().map(|name| format!("\"{name}\"")).collect();
+        Err(SolverUnusable(format!("solvers are not installed; run: mulstringfuzz setup {}", names.join(" "))).into())
+    }
+
+    fn run(&self, run: &TaskRun<'_>) -> anyhow::Result<()> {
+        run::run(self, run)
+    }
+
+    fn tables<'a>(&'a self, folder: &'a ExperimentFolder) -> Result<Tables<'a>, ExperimentError> {
+        Tables::of_campaigns(folder, self)
+    }
+}

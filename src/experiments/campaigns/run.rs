@@ -1,0 +1,90 @@
+//! The phases of a campaign's run: the search, the measurement of its result set, and the triage of its candidates.
+
+use std::path::PathBuf;
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+use anyhow::{Context, ensure};
+use rayon::prelude::*;
+
+use super::Campaigns;
+use crate::experiments::task::TaskRun;
+use crate::experiments::{Phase, TriageSettings, Triaged};
+use crate::fuzzing::record::format::ResultRow;
+use crate::fuzzing::record::{ResultSet, read_defects, read_population, read_summary};
+use crate::smt::smtlib::parser::{self, ParseOptions};
+use crate::solvers::evaluate::time;
+use crate::support::stderr::progress;
+use crate::support::storage::{RecordError, RunDirectory, names};
+use crate::support::threads::thread_pool;
+
+/// Takes the run through the phases that it has left.
+pub(super) fn run(campaigns: &Campaigns, run: &TaskRun<'_>) -> anyhow::Result<()> {
+    let task = run.task;
+    if run.phase()? < Phase::Measuring {
+        let settings = campaigns.settings(task.arm, run.seed());
+        ensure!(
+            run.threads.get() == 1 || settings.budget.is_none(),
+            "it has a `budget` of wall time, so more cores would favour it over the others: leave out --jobs"
+        );
+        run.jobs.fuzz(&run.root(), settings, run.threads)?;
+    }
+    if run.interrupt.is_set() {
+        return Ok(());
+    }
+    if run.phase()? == Phase::Measuring {
+        progress!("measuring the result set of {task}");
+        measure(run, campaigns.measure_limit).context("measuring the result set")?;
+    }
+    if run.phase()? == Phase::Triaging
+        && let Some(settings) = campaigns.triage(task.arm)
+    {
+        progress!("triaging {task}");
+        triage(run, &settings).context("the triage")?;
+    }
+    Ok(())
+}
+
+/// Runs both solvers on each member of the result set that was not measured yet.
+fn measure(run: &TaskRun<'_>, limit: Duration) -> anyhow::Result<()> {
+    let (root, interrupt) = (&run.root(), run.interrupt);
+    let [target, reference] = run.jobs.solvers_of(root)?;
+    let directory = RunDirectory::open(root)?;
+    let results = ResultSet::open(&directory, limit.as_secs_f64())?;
+    let mut members = read_population(root)?;
+    members.retain(|id, _| !results.rows().contains_key(id));
+    let results = Mutex::new(results);
+    let options = ParseOptions { dialect: Some(target.profile.dialect) };
+    let measure_member = |(id, path): (u32, PathBuf)| {
+        let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
+        let script = parser::parse(&text, &path.display().to_string(), &options)?;
+        let row = ResultRow::new(
+            id,
+            limit.as_secs_f64(),
+            &time(&script, &target, limit, interrupt)?,
+            &time(&script, &reference, limit, interrupt)?,
+        );
+        Ok(results.lock().unwrap_or_else(PoisonError::into_inner).add(row)?)
+    };
+    // Free threads take the next member, because the times range from milliseconds to the limit.
+    thread_pool(run.threads.get())?.install(|| members.into_iter().par_bridge().try_for_each(measure_member))
+}
+
+/// Records what the triage came to, unless it is interrupted: then the next call goes on.
+fn triage(run: &TaskRun<'_>, settings: &TriageSettings) -> anyhow::Result<()> {
+    let root = &run.root();
+    // A solver that was replaced since would find something else.
+    run.jobs.solvers_of(root)?;
+    let directory = RunDirectory::open(root)?;
+    let summary = read_summary(root)?.ok_or(RecordError::NotARun { path: root.clone(), missing: names::SUMMARY })?;
+    let allowance = settings.allowance(summary.charged_seconds);
+    let triage = if read_defects(root)?.is_empty() {
+        None
+    } else {
+        Some(run.jobs.triage(root, allowance, settings.confirm_limit)?)
+    };
+    if !run.interrupt.is_set() {
+        directory.write(names::TRIAGED, &serde_json::to_vec_pretty(&Triaged::of_list(triage.as_ref(), allowance))?)?;
+    }
+    Ok(())
+}

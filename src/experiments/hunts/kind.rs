@@ -1,0 +1,74 @@
+//! Hunts as a kind of experiment.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use super::{Defect, HuntSettings, Hunts};
+use crate::defects::hunt::kept::MOST_LIMITS;
+use crate::experiments::compute::HUNTS;
+use crate::experiments::kind::{Estimate, Kind};
+use crate::experiments::plan_file::PlanFile;
+use crate::experiments::tables::Tables;
+use crate::experiments::task::TaskRun;
+use crate::experiments::{Adjustments, ExperimentError, ExperimentFolder, HuntRun, Plan, Spec, Task, TaskState};
+
+impl Kind for Hunts {
+    fn name(&self) -> &'static str {
+        HUNTS
+    }
+
+    fn store(&self, file: &mut PlanFile) {
+        file.hunt = Some(self.settings.clone());
+        file.defect.clone_from(&self.defects);
+    }
+
+    fn defects(&self) -> &[Defect] {
+        &self.defects
+    }
+
+    fn check_spec(&self, spec: &Spec) -> Result<(), String> {
+        spec.check_hunts()
+    }
+
+    fn check_plan(&self, plan: &Plan) -> Result<(), ExperimentError> {
+        self.check(&plan.arms)
+    }
+
+    fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn Kind>> {
+        adjustments.only(&["--limit"], HUNTS)?;
+        let given = HuntSettings { limit: adjustments.limit, ..HuntSettings::default() };
+        Ok(Arc::new(Hunts { settings: given.or(self.settings.clone()), defects: self.defects.clone() }))
+    }
+
+    /// Further defects may come.
+    fn continues(&self, plan: &Plan, earlier: &Plan) -> Result<(), String> {
+        let before: &Hunts = plan.at_same_scale(earlier)?;
+        if plan.seed != earlier.seed {
+            return Err("the seed".into());
+        }
+        if let Some(defect) = before.defects.iter().find(|defect| !self.defects.contains(defect)) {
+            return Err(format!("the defect {}", defect.name));
+        }
+        plan.check_extends(earlier, |now, then| self.settings_of(now) == before.settings_of(then))
+    }
+
+    fn state(&self, root: &Path, task: &Task<'_>) -> Result<TaskState, ExperimentError> {
+        Ok(HuntRun::new(root).state(self.config(task.arm)?.reducer.is_some(), task.defect)?)
+    }
+
+    fn estimate(&self, _: &Plan, task: &Task<'_>, _: &TaskState) -> Result<Estimate, ExperimentError> {
+        let config = self.config(task.arm)?;
+        let limit = config.limit.as_secs_f64();
+        // Guesses: most instances are decided in a tenth of the limit, and a reducer after the hunt takes all that it may.
+        let measurement = config.reducer.map_or(0.0, |_| MOST_LIMITS * limit);
+        Ok(Estimate { search: Some(config.instances as f64 * limit / 10.0), measurement, triage: 0.0 })
+    }
+
+    fn run(&self, run: &TaskRun<'_>) -> anyhow::Result<()> {
+        super::run::run(self, run)
+    }
+
+    fn tables<'a>(&'a self, folder: &'a ExperimentFolder) -> Result<Tables<'a>, ExperimentError> {
+        Tables::of_hunts(folder, self)
+    }
+}
