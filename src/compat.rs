@@ -4,4 +4,14 @@
 
 pub(crate) mod defects;
 pub(crate) mod experiments;
+mod command_line;
 pub(crate) mod paths;
+pub(crate) mod run;
+
+/// Builds a struct from the listed fields of a value of another type, and from further fields.
+macro_rules! convert {
+    ($to:ident, $from:expr, [$($shared:ident),*], $($further:tt)*) => {
+        $to { $($shared: $from.$shared,)* $($further)* }
+    };
+}
+use convert;

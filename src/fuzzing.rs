@@ -1,8 +1,9 @@
 //! The evolutionary search for slow scripts. A module uses only those above it.
 
 pub(crate) mod screen; // the ladder of limits: most scripts get one short run
-pub mod search; // NSGA-II and the single-objective baseline; pure
+pub(crate) mod search; // NSGA-II and the single-objective baseline; pure
 pub(crate) mod config; // everything that decides a run
 pub(crate) mod record; // the run directory
 pub(crate) mod campaign; // the loop: ask → evaluate → tell → record
+pub(crate) mod bench; // the solvers of a run, as its source of evaluations
 pub mod status; // where runs and hunts stand, also while they go on

@@ -4,6 +4,7 @@
 //! | --- | --- |
 //! | read and write SMT-LIB | [`parse`], [`print()`] |
 //! | search for slow scripts | [`Fuzzer`] |
+//! | add a part to the search | [`Generator`], [`Mutator`], [`Fuzzer::stateful_objective`] |
 //! | make a script smaller | [`Reducer`], with [`find_solver`] and [`solve`] |
 //! | group slow scripts by cause | [`Triager`] |
 //!
@@ -34,13 +35,18 @@ pub use {
     fuzzing::campaign::{Feedback, Sample},
     fuzzing::record::format::Summary,
     fuzzing::search::Measured,
+    smt::generator::Generator,
+    smt::operator::Context as MutationContext,
+    smt::operator::mutation::{MutationResult, Mutator},
     smt::smtlib::dialect::Dialect,
     smt::smtlib::parser::{ParseError, ParseOptions, parse},
     smt::smtlib::printer::{PrintError, PrintOptions, print},
-    smt::smtlib::script::Script,
+    smt::smtlib::script::{Command, Script},
+    smt::smtlib::term::{TermId, Terms},
     solvers::solver::answer::Answer,
     solvers::solver::installed::Solver,
     solvers::solver::process::Interrupt,
+    support::random::{FuzzRng, below, pick},
 };
 
 #[cfg_attr(not(feature = "internals"), doc(hidden))]

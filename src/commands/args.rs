@@ -1,18 +1,21 @@
 //! The command line: one struct a verb, which stands beside the verb in `cmd/`, and which verb does what.
 
-mod command_line;
 mod tasks;
 
-use clap::{ArgAction, Parser, Subcommand};
-pub use command_line::CommandLine;
+use clap::{Arg, ArgAction, ArgMatches, Command, CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use crate::commands::cmd;
 use crate::commands::cmd::output::StandardOutput;
 use crate::commands::exit::Status;
+use crate::commands::job::guard::bisect::Bisect;
+use crate::commands::job::guard::export::Export;
+use crate::commands::job::guard::regress::Regress;
+use crate::commands::job::reduce::GoodVersion;
+use crate::solvers::solver::executor::Choice;
 use crate::solvers::solver::process::Interrupt;
 
 /// What `--help` prints below the options.
-const EXIT_CODES: &str = "\
+pub(crate) const EXIT_CODES: &str = "\
 Exit codes:
   0    done
   1    defects were found (only with regress or --fail-on-defect)
@@ -22,10 +25,15 @@ Exit codes:
   101  internal error, described on standard error; the results so far are safe
   130  interrupted; the results so far are safe";
 
+const EXECUTOR: &str = "executor";
+/// The subcommands that screen scripts.
+const SCREENING: [&str; 5] = ["fuzz", "hunt", "reduce", "triage", "experiment"];
+
 /// Find the inputs that make an SMT solver slow, or wrong.
 #[derive(Debug, Parser)]
 #[command(name = "mulstringfuzz", version, after_help = EXIT_CODES, propagate_version = true)]
-pub struct Cli {
+#[non_exhaustive]
+pub struct CommandLine {
     /// Log more to standard error (-v: each step; -vv: every solver run)
     #[arg(short, long, action = ArgAction::Count, global = true, help_heading = "General")]
     pub verbose: u8,
@@ -34,20 +42,63 @@ pub struct Cli {
     #[arg(short, long, global = true, help_heading = "General", conflicts_with = "verbose")]
     pub quiet: bool,
 
-    /// The subcommand.
+    #[arg(skip)]
+    executor: Choice,
+
     #[command(subcommand)]
-    pub verb: Verb,
+    verb: Verb,
+}
+
+impl CommandLine {
+    /// Its definition.
+    pub fn command() -> Command {
+        let executor = Arg::new(EXECUTOR)
+            .long(EXECUTOR)
+            .env(Choice::VARIABLE)
+            .hide_env_values(true)
+            .global(true)
+            .value_name("HOW")
+            .value_parser(clap::value_parser!(Choice))
+            .help_heading("General")
+            .help(
+                "How solvers are started for screening. Confirmations and findings always come from a new process \
+                 [default: auto]",
+            );
+        let with_executor =
+            |verb: Command| if SCREENING.contains(&verb.get_name()) { verb.arg(executor.clone()) } else { verb };
+        tasks::grouped(<Self as CommandFactory>::command().mut_subcommands(with_executor))
+    }
+
+    /// Reads the arguments of this process.
+    ///
+    /// # Errors
+    /// What to tell the user: a mistake, or the help that was asked for.
+    pub fn try_parse() -> Result<Self, clap::Error> {
+        let matches = Self::command().try_get_matches()?;
+        let executor = |(_, verb): (&str, &ArgMatches)| verb.try_get_one(EXECUTOR).ok().flatten().copied();
+        let executor = matches.subcommand().and_then(executor).unwrap_or_default();
+        Ok(CommandLine { executor, ..Self::from_arg_matches(&matches)? })
+    }
+
+    /// Does it.
+    ///
+    /// # Errors
+    /// Those of the subcommand.
+    pub fn run(&self, interrupt: &Interrupt, output: &mut StandardOutput) -> anyhow::Result<Status> {
+        self.executor.apply();
+        self.verb.run(self.verbose, interrupt, output)
+    }
 }
 
 /// The subcommands.
 #[derive(Debug, Subcommand)]
-pub enum Verb {
+enum Verb {
     /// Download and build solvers
     Setup(cmd::setup::SetupArgs),
     /// List the known solvers and check that they work
     Solvers(cmd::solvers::SolversArgs),
     /// Find scripts that are slow for the target but not the reference
-    Fuzz(cmd::fuzz::FuzzArgs),
+    Fuzz(cmd::fuzz::Arguments),
     /// Find wrong answers, invalid models and crashes
     Hunt(cmd::hunt::HuntArgs),
     /// Compare search variants and reproduce the papers' tables
@@ -59,7 +110,12 @@ pub enum Verb {
     /// Print the trace similarity of two scripts
     Similarity(cmd::similarity::SimilarityArgs),
     /// Reduce a script while a property holds
-    Reduce(cmd::reduce::ReduceArgs),
+    Reduce {
+        #[command(flatten)]
+        args: cmd::reduce::ReduceArgs,
+        #[command(flatten)]
+        good: GoodVersion,
+    },
     /// Reduce, deduplicate, confirm and explain slow scripts
     Triage(cmd::triage::TriageArgs),
     /// Run the same scripts on many versions of a solver
@@ -82,25 +138,27 @@ pub enum Verb {
     Completions(cmd::completions::Args),
     /// Write the manual pages
     Manual(cmd::manual::Args),
+    /// Test a solver on known defects; exit with 1 if any test fails
+    Regress(Regress),
+    /// Find the first bad release or commit of each defect
+    Bisect(Bisect),
+    /// Export defects as regression tests for Z3 or cvc5
+    Export(Export),
 }
 
 impl Verb {
-    /// Does it.
-    ///
-    /// # Errors
-    /// Those of the verb.
-    pub fn run(&self, verbose: u8, interrupt: &Interrupt, output: &mut StandardOutput) -> anyhow::Result<Status> {
+    fn run(&self, verbose: u8, interrupt: &Interrupt, output: &mut StandardOutput) -> anyhow::Result<Status> {
         if self.starts_no_process() && interrupt.exit_on_next_signal() {
             return Ok(Status::Interrupted);
         }
         match self {
             Verb::Setup(args) => cmd::setup::run(args, interrupt, output)?,
             Verb::Solvers(args) => cmd::solvers::run(args, interrupt, output)?,
-            Verb::Fuzz(args) => return cmd::fuzz::run(args, interrupt, output),
+            Verb::Fuzz(args) => return args.run(interrupt, output),
             Verb::Hunt(args) => return cmd::hunt::run(args, interrupt, output),
             Verb::Experiment(args) => return cmd::experiment::run(args, interrupt, output),
             Verb::Evaluate(args) => cmd::evaluate::run(args, interrupt, output)?,
-            Verb::Reduce(args) => return cmd::reduce::run(args, interrupt, output),
+            Verb::Reduce { args, good } => return cmd::reduce::run_with(args, good, interrupt, output),
             Verb::Matrix(args) => return cmd::matrix::run(args, interrupt, output),
             Verb::Explain(args) => cmd::explain::run(args, interrupt, output)?,
             Verb::Triage(args) => return cmd::triage::run(args, interrupt, output),
@@ -114,6 +172,9 @@ impl Verb {
             Verb::Eval(args) => cmd::eval::run(args, verbose, output)?,
             Verb::Completions(args) => cmd::completions::run(args, &CommandLine::command(), output)?,
             Verb::Manual(args) => cmd::manual::run(args, &CommandLine::command(), output)?,
+            Verb::Regress(args) => return args.run(interrupt, output),
+            Verb::Bisect(args) => args.run(interrupt, output)?,
+            Verb::Export(args) => args.run(interrupt, output)?,
         }
         Ok(Status::Done)
     }
@@ -138,8 +199,6 @@ impl Verb {
 
 #[cfg(test)]
 mod tests {
-    use clap::CommandFactory;
-
     use super::*;
 
     /// All verbs, also those below others.
@@ -149,7 +208,7 @@ mod tests {
 
     #[test]
     fn every_verb_has_two_examples_and_they_are_read() {
-        let command = Cli::command();
+        let command = CommandLine::command();
         for verb in command.get_subcommands() {
             let help = verb.get_after_help().map(ToString::to_string).unwrap_or_default();
             let mut examples = 0;
@@ -157,7 +216,8 @@ mod tests {
                 let Some((_, call)) = line.split_once("mulstringfuzz ") else { continue };
                 let end = [" #", " | ", " > ", " < ", " && ", ")"].iter().filter_map(|end| call.find(end)).min();
                 let words = crate::support::shell::words(&call[..end.unwrap_or(call.len())]).expect("a shell reads it");
-                let read = Cli::try_parse_from(std::iter::once("mulstringfuzz".to_owned()).chain(words));
+                let read = CommandLine::command()
+                    .try_get_matches_from(std::iter::once("mulstringfuzz".to_owned()).chain(words));
                 assert!(read.is_ok(), "{line}: {}", read.expect_err("an error"));
                 examples += 1;
             }
@@ -167,7 +227,7 @@ mod tests {
 
     #[test]
     fn what_has_a_usual_letter_has_it_in_every_verb() {
-        let command = Cli::command();
+        let command = CommandLine::command();
         let (mut seen, mut without) = (0, Vec::new());
         for verb in all(&command) {
             for (long, short) in [("out", 'o'), ("jobs", 'j'), ("quiet", 'q'), ("instances", 'n'), ("count", 'n')] {

@@ -3,3 +3,5 @@
 pub(crate) mod folder;
 pub(crate) mod plan;
 pub(crate) mod planted_folder;
+pub(crate) mod spec;
+pub(crate) mod tasks;

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::hunts::HuntSettings;
 use super::triage::TriageSettings;
 use crate::defects::hunt::choices::StrategyName;
-use crate::fuzzing::config::Settings;
+use crate::fuzzing::config::RunOptions;
 
 /// The numbers that a paper prints for an arm; keys of campaigns are those of `summary.json`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -64,34 +64,34 @@ pub struct PublishedSolver {
 /// One of the ways to search, to hunt, or to cover, that are compared.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct Arm {
+pub(crate) struct Arm {
     /// Its name, also of its folder: letters, digits, `-`, `_` and `.`.
-    pub name: String,
+    pub(crate) name: String,
     /// How tables call it; its name if absent.
-    pub label: Option<String>,
+    pub(crate) label: Option<String>,
     /// What the paper found.
-    pub paper: Option<PaperRow>,
+    pub(crate) paper: Option<PaperRow>,
     /// What distinguishes it among campaigns: keys of a run's `config.toml`.
     #[serde(default, skip_serializing_if = "is_default")]
-    pub settings: Settings,
+    pub(crate) settings: RunOptions,
     /// What its triage may spend, where it is not what that of all others may.
     #[serde(default, skip_serializing_if = "is_default")]
-    pub triage: TriageSettings,
+    pub(crate) triage: TriageSettings,
     /// What distinguishes it among hunts.
     #[serde(default, skip_serializing_if = "is_default")]
-    pub hunt: HuntSettings,
+    pub(crate) hunt: HuntSettings,
     /// Of hunts that compare solvers: what the paper says of its own.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub published: Option<Published>,
+    pub(crate) published: Option<Published>,
     /// Of coverage: what is made of the seeds, and run.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub strategy: Option<StrategyName>,
+    pub(crate) strategy: Option<StrategyName>,
     /// Of coverage by STORM: which part of a seed's instances it runs, from 1; each part has as many as a seed has mutants.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub part: Option<u32>,
+    pub(crate) part: Option<u32>,
     /// Of coverage: the arms whose runs count together as this one's, which has none of its own.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub union: Vec<String>,
+    pub(crate) union: Vec<String>,
 }
 
 /// For keys that are not written where they say nothing.
@@ -101,14 +101,14 @@ pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 
 impl Arm {
     /// An arm that is distinguished by nothing yet.
-    pub(super) fn named(name: String) -> Self {
-        let (settings, triage, hunt) = (Settings::default(), TriageSettings::default(), HuntSettings::default());
+    pub(crate) fn named(name: String) -> Self {
+        let (settings, triage, hunt) = (RunOptions::default(), TriageSettings::default(), HuntSettings::default());
         let (published, strategy, part, union) = (None, None, None, Vec::new());
         Arm { name, label: None, paper: None, settings, triage, hunt, published, strategy, part, union }
     }
 
     /// How tables call it.
-    pub fn label(&self) -> &str {
+    pub(crate) fn label(&self) -> &str {
         self.label.as_deref().unwrap_or(&self.name)
     }
 }

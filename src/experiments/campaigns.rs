@@ -13,52 +13,56 @@ use super::plan_file::PlanFile;
 use super::tables::Tables;
 use super::task::{Jobs, TaskRun};
 use super::{Adjustments, Arm, ExperimentError, ExperimentFolder, Plan, Spec, Task, TaskState, TriageSettings};
-use crate::fuzzing::config::{Config, ConfirmSettings, Settings};
+use crate::fuzzing::config::{ConfirmSettings, RunConfig, RunOptions};
+use crate::fuzzing::search::Variant;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::{Cache, ProvisionError, find, known_profiles};
 use crate::support::failure::SolverUnusable;
 
 /// What an experiment of campaigns has besides its arms.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Campaigns {
+pub(crate) struct Campaigns {
     /// The arm that the others are compared with.
-    pub baseline: String,
+    pub(crate) baseline: String,
     /// CPU time of both solvers for each member of a result set.
-    pub measure_limit: Duration,
+    pub(crate) measure_limit: Duration,
     /// What the triage after each search may spend, if there is one.
-    pub triage: TriageSettings,
+    pub(crate) triage: TriageSettings,
     /// What all runs have in common.
-    pub settings: Settings,
+    pub(crate) settings: RunOptions,
 }
 
 impl Campaigns {
     /// What a run of an arm is told. Candidates are not confirmed during the run: the CPU time is for the search, and
     /// every member of the result set is measured afterwards.
-    pub fn settings(&self, arm: &Arm, seed: u64) -> Settings {
-        let fixed = Settings {
+    pub(crate) fn options(&self, arm: &Arm, seed: u64) -> RunOptions {
+        let fixed = RunOptions {
             seed: Some(seed),
             confirm: ConfirmSettings { enabled: Some(false), ..ConfirmSettings::default() },
-            ..Settings::default()
+            ..RunOptions::default()
         };
-        fixed.or(arm.settings.clone()).or(self.settings.clone())
+        let options = fixed.or(arm.settings.clone()).or(self.settings.clone());
+        // Arms are measured alike, so only a variant that needs the ladder gets it unasked.
+        let needs_ladder = options.variant.is_some_and(Variant::needs_ladder);
+        RunOptions { ladder: options.ladder.or(Some(needs_ladder)), ..options }
     }
 
     /// The configuration of a run, as far as it is known before solvers are asked.
     ///
     /// # Errors
     /// [`ExperimentError::Config`].
-    pub fn config(&self, arm: &Arm, seed: u64) -> Result<Config, ExperimentError> {
-        let config = Config::resolve(self.settings(arm, seed));
+    pub(crate) fn config(&self, arm: &Arm, seed: u64) -> Result<RunConfig, ExperimentError> {
+        let config = RunConfig::resolve(self.options(arm, seed));
         config.map_err(|source| ExperimentError::Config { arm: arm.name.clone(), source })
     }
 
     /// What the triage of an arm's runs may spend; none if there is none.
-    pub fn triage(&self, arm: &Arm) -> Option<TriageSettings> {
+    pub(crate) fn triage(&self, arm: &Arm) -> Option<TriageSettings> {
         Some(arm.triage.or(self.triage)).filter(TriageSettings::is_wanted)
     }
 
     /// Whether runs are triaged: those of all arms, or of none.
-    pub fn triages(&self) -> bool {
+    pub(crate) fn triages(&self) -> bool {
         self.triage.is_wanted()
     }
 }
@@ -109,7 +113,7 @@ impl Kind for Campaigns {
     fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn Kind>> {
         adjustments.only(&["--target", "--reference", "--instrumented", "--limit", "--solver-budget"], CAMPAIGNS)?;
         let Adjustments { target, reference, instrumented, limit, solver_budget, .. } = adjustments.clone();
-        let given = Settings { target, reference, instrumented, limit, solver_budget, ..Settings::default() };
+        let given = RunOptions { target, reference, instrumented, limit, solver_budget, ..RunOptions::default() };
         Ok(Arc::new(Campaigns { settings: given.or(self.settings.clone()), ..self.clone() }))
     }
 
@@ -121,7 +125,7 @@ impl Kind for Campaigns {
         }
         plan.check_extends(earlier, |now, then| {
             let triaged = before.triage(then);
-            self.settings(now, plan.seed) == before.settings(then, earlier.seed)
+            self.options(now, plan.seed) == before.options(then, earlier.seed)
                 && (triaged.is_none() || self.triage(now) == triaged)
         })
     }
@@ -149,7 +153,7 @@ impl Kind for Campaigns {
         };
         let mut missing = BTreeSet::new();
         for arm in &plan.arms {
-            let Config { target, reference, instrumented, .. } = self.config(arm, plan.seed)?;
+            let RunConfig { target, reference, instrumented, .. } = self.config(arm, plan.seed)?;
             missing.extend([target, reference].into_iter().chain(instrumented).filter(is_missing));
         }
         if missing.is_empty() {

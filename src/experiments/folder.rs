@@ -82,7 +82,7 @@ impl ExperimentFolder {
     }
 
     /// The run directory of a task.
-    pub fn run(&self, task: &Task<'_>) -> PathBuf {
+    pub(crate) fn run_of(&self, task: &Task<'_>) -> PathBuf {
         self.root.join(self.plan.kind.run_folder(task))
     }
 
@@ -90,8 +90,8 @@ impl ExperimentFolder {
     ///
     /// # Errors
     /// [`ExperimentError::Record`] if its run directory cannot be read.
-    pub fn state(&self, task: &Task<'_>) -> Result<TaskState, ExperimentError> {
-        let root = self.run(task);
+    pub(crate) fn state_of(&self, task: &Task<'_>) -> Result<TaskState, ExperimentError> {
+        let root = self.run_of(task);
         version::check(&root)?;
         self.plan.kind.state(&root, task)
     }

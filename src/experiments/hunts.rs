@@ -247,14 +247,14 @@ impl Hunts {
     ///
     /// # Errors
     /// [`ExperimentError::Hunt`] if a key is out of range.
-    pub fn config(&self, arm: &Arm) -> Result<HuntConfig, ExperimentError> {
+    pub(crate) fn config_of(&self, arm: &Arm) -> Result<HuntConfig, ExperimentError> {
         resolved(self.settings_of(arm)).map_err(|reason| ExperimentError::Hunt { arm: arm.name.clone(), reason })
     }
 
     /// Checks the arms together with the defects.
     fn check(&self, arms: &[Arm]) -> Result<(), ExperimentError> {
         for arm in arms {
-            let config = self.config(arm)?;
+            let config = self.config_of(arm)?;
             let wrong = |reason: String| Err(ExperimentError::Hunt { arm: arm.name.clone(), reason });
             let (is_fresh, compares) = (config.strategy == StrategyName::Fuzzsmt, self.defects.is_empty());
             if compares == config.solvers.is_empty() || compares && !is_fresh {
@@ -293,13 +293,13 @@ impl Hunts {
     }
 
     /// Whether something makes the instances of this arm small after the hunt.
-    pub fn reduces(&self, arm: &Arm) -> bool {
+    pub(crate) fn has_reducer(&self, arm: &Arm) -> bool {
         let settings = self.settings_of(arm);
         settings.minimise_with.is_some() || settings.reduce_by.is_some()
     }
 
     /// Whether two arms hunt alike, and differ in what comes after the hunt at most.
-    pub fn hunt_alike(&self, one: &Arm, other: &Arm) -> bool {
+    pub(crate) fn are_alike(&self, one: &Arm, other: &Arm) -> bool {
         let alone = |arm| HuntSettings { minimise_with: None, reduce_by: None, ..self.settings_of(arm) };
         alone(one) == alone(other)
     }

@@ -81,7 +81,7 @@ impl Local {
     /// # Errors
     /// [`ExperimentError`] if a run directory cannot be read, or this program cannot be started. Tasks that fail are the
     /// result.
-    pub fn run(
+    pub(crate) fn run_tasks(
         &self,
         folder: &ExperimentFolder,
         interrupt: &Interrupt,
@@ -127,7 +127,7 @@ impl Local {
             let next = locked(queue).pop_front();
             let Some((index, in_use_since)) = next else { break };
             let task = folder.plan.task(index)?;
-            if RunDirectory::is_in_use(&folder.run(&task)) {
+            if RunDirectory::is_in_use(&folder.run_of(&task)) {
                 let since = in_use_since.unwrap_or_else(Instant::now);
                 if since.elapsed() < DYING_PATIENCE {
                     locked(queue).push_back((index, Some(since)));
@@ -153,12 +153,12 @@ impl Local {
             if run.succeeded() || run.stopped == Some(Stopped::Interrupted) {
                 continue;
             }
-            if RunDirectory::is_in_use(&folder.run(&task)) {
+            if RunDirectory::is_in_use(&folder.run_of(&task)) {
                 // Somebody else began in the same moment.
                 locked(queue).push_back((index, in_use_since.or_else(|| Some(Instant::now()))));
                 continue;
             }
-            if folder.state(&task).is_ok_and(|state| state.phase == Phase::Finished) {
+            if folder.state_of(&task).is_ok_and(|state| state.phase == Phase::Finished) {
                 // The other has even finished by now.
                 continue;
             }

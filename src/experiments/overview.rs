@@ -7,24 +7,24 @@ use super::{ExperimentError, ExperimentFolder, Phase, Task, TaskState};
 
 /// Where one run stands.
 #[derive(Clone, Debug)]
-pub struct Standing<'a> {
+pub(crate) struct Standing<'a> {
     /// The run.
-    pub task: Task<'a>,
+    pub(crate) task: Task<'a>,
     /// What is done of it.
-    pub state: TaskState,
+    pub(crate) state: TaskState,
     /// The part that is done, 0 to 1.
-    pub fraction: f64,
+    pub(crate) fraction: f64,
     /// CPU seconds of solvers that all of it was thought to take before it began.
-    pub planned_seconds: f64,
+    pub(crate) planned_seconds: f64,
 }
 
 /// Where all runs stand at one moment.
 #[derive(Clone, Debug)]
-pub struct Overview<'a> {
+pub(crate) struct Overview<'a> {
     /// Every run, in the order of the plan.
-    pub tasks: Vec<Standing<'a>>,
+    pub(crate) tasks: Vec<Standing<'a>>,
     /// The part of the experiment that is done, 0 to 1: the mean over its tasks.
-    pub fraction: f64,
+    pub(crate) fraction: f64,
 }
 
 impl<'a> Overview<'a> {
@@ -32,7 +32,7 @@ impl<'a> Overview<'a> {
     ///
     /// # Errors
     /// [`ExperimentError::Record`].
-    pub fn read(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
+    pub(crate) fn read(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
         Self::read_again(folder, None)
     }
 
@@ -40,7 +40,7 @@ impl<'a> Overview<'a> {
     ///
     /// # Errors
     /// [`ExperimentError::Record`].
-    pub fn read_again(folder: &'a ExperimentFolder, earlier: Option<&Self>) -> Result<Self, ExperimentError> {
+    pub(crate) fn read_again(folder: &'a ExperimentFolder, earlier: Option<&Self>) -> Result<Self, ExperimentError> {
         let plan = &folder.plan;
         let mut tasks = Vec::new();
         for task in plan.tasks() {
@@ -49,7 +49,7 @@ impl<'a> Overview<'a> {
                 tasks.push(finished.clone());
                 continue;
             }
-            let state = folder.state(&task)?;
+            let state = folder.state_of(&task)?;
             let Estimate { search, measurement, triage } = plan.kind.estimate(plan, &task, &state)?;
             let fraction = state.fraction(search, measurement, triage);
             let planned_seconds = search.unwrap_or(measurement) + measurement + triage;
@@ -61,18 +61,18 @@ impl<'a> Overview<'a> {
     }
 
     /// How many tasks are in this phase.
-    pub fn count(&self, phase: Phase) -> usize {
+    pub(crate) fn count(&self, phase: Phase) -> usize {
         self.tasks.iter().filter(|standing| standing.state.phase == phase).count()
     }
 
     /// In how many run directories a process works.
-    pub fn running(&self) -> usize {
+    pub(crate) fn running(&self) -> usize {
         self.tasks.iter().filter(|standing| standing.state.running).count()
     }
 
     /// The time until all is finished, if as many processes go on as work now, one core each; `None` while none works, or
     /// nothing is done by which to tell. What is done took so much more or less than was planned, and so will the rest.
-    pub fn left(&self) -> Option<Duration> {
+    pub(crate) fn left(&self) -> Option<Duration> {
         let begun = || self.tasks.iter().filter(|standing| standing.fraction > 0.0);
         let done: f64 = begun().map(|standing| standing.fraction * standing.planned_seconds).sum();
         let took: f64 = begun().map(|standing| standing.state.solver_seconds).sum();
@@ -85,7 +85,7 @@ impl<'a> Overview<'a> {
     }
 
     /// Whether all tasks are finished.
-    pub fn is_finished(&self) -> bool {
+    pub(crate) fn is_finished(&self) -> bool {
         self.count(Phase::Finished) == self.tasks.len()
     }
 }

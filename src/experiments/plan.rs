@@ -12,15 +12,15 @@ use super::{Arm, Compute, Defect, ExperimentError};
 
 /// One run: an arm, of hunts a defect, and which repeat of it.
 #[derive(Clone, Copy, Debug)]
-pub struct Task<'a> {
+pub(crate) struct Task<'a> {
     /// Its place among all tasks, from 0: repeat by repeat.
-    pub index: usize,
+    pub(crate) index: usize,
     /// The arm.
-    pub arm: &'a Arm,
+    pub(crate) arm: &'a Arm,
     /// What a hunt hunts for.
-    pub defect: Option<&'a Defect>,
+    pub(crate) defect: Option<&'a Defect>,
     /// The repeat, from 1.
-    pub repeat: u32,
+    pub(crate) repeat: u32,
 }
 
 impl std::fmt::Display for Task<'_> {
@@ -61,19 +61,23 @@ impl PartialEq for Plan {
     }
 }
 
-/// All runs (a union of arms has none), repeat by repeat, so that whoever stops early has complete repeats to compare.
-pub(crate) fn tasks<'a>(arms: &'a [Arm], defects: &'a [Defect], repeats: u32) -> impl Iterator<Item = Task<'a>> {
+/// The arm, defect and repeat of each run. All arms have their first repeat before any has its second, so that an experiment that
+/// is stopped early still compares them.
+pub(crate) fn order<A: Copy>(
+    arms: impl Iterator<Item = A> + Clone,
+    defects: &[Defect],
+    repeats: u32,
+) -> impl Iterator<Item = (A, Option<&Defect>, u32)> {
     let each_defect = move || defects.iter().map(Some).chain(defects.is_empty().then_some(None));
-    let each_arm = move || arms.iter().filter(|arm| arm.union.is_empty());
-    let all = (1..=repeats).flat_map(move |repeat| {
-        each_defect().flat_map(move |defect| each_arm().map(move |arm| Task { index: 0, arm, defect, repeat }))
-    });
-    all.enumerate().map(|(index, task)| Task { index, ..task })
+    let rounds = (1..=repeats).flat_map(move |repeat| each_defect().map(move |defect| (defect, repeat)));
+    rounds.flat_map(move |(defect, repeat)| arms.clone().map(move |arm| (arm, defect, repeat)))
 }
 
 impl Plan {
     pub(crate) fn tasks(&self) -> impl Iterator<Item = Task<'_>> {
-        tasks(&self.arms, self.kind.defects(), self.repeats)
+        // A union has no runs of its own.
+        let order = order(self.arms.iter().filter(|arm| arm.union.is_empty()), self.kind.defects(), self.repeats);
+        order.enumerate().map(|(index, (arm, defect, repeat))| Task { index, arm, defect, repeat })
     }
 
     /// The task with this index.

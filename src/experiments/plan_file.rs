@@ -14,7 +14,7 @@ use super::{
     Arm, Campaigns, Compute, CoverageSettings, Coverages, Defect, ExperimentError, HuntSettings, Hunts, Plan, Spec,
     TriageSettings,
 };
-use crate::fuzzing::config::Settings;
+use crate::fuzzing::config::RunOptions;
 use crate::support::duration;
 
 /// The keys of `experiment.toml`.
@@ -34,7 +34,7 @@ pub(crate) struct PlanFile {
     #[serde(default, skip_serializing_if = "is_default")]
     pub(crate) triage: TriageSettings,
     #[serde(default, skip_serializing_if = "is_default")]
-    pub(crate) settings: Settings,
+    pub(crate) settings: RunOptions,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) hunt: Option<HuntSettings>,
     #[serde(skip_serializing_if = "Option::is_none")]

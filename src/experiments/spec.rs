@@ -16,72 +16,73 @@ use super::coverages::CoverageSettings;
 use super::hunts::{Defect, Grid, HuntSettings};
 use super::plan_file::PlanFile;
 use super::triage::TriageSettings;
-use crate::fuzzing::config::{Settings, absolute};
+use crate::fuzzing::config::RunOptions;
+use crate::fuzzing::config::absolute;
 use crate::support::duration;
 pub(super) use document::Document;
 
 /// How large an experiment is.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct Scale {
+pub(crate) struct Scale {
     /// Runs of each arm; of hunts, for each defect.
-    pub repeats: u32,
+    pub(crate) repeats: u32,
     /// Of campaigns: CPU time that both solvers have for each member of a result set, after the search.
     #[serde(with = "duration::optional", default)]
-    pub measure_limit: Option<Duration>,
+    pub(crate) measure_limit: Option<Duration>,
     /// Of campaigns: what the triage after each search may spend, over what the experiment says and under what the arm
     /// does; without a `total` or `budget`, there is none.
     #[serde(default)]
-    pub triage: TriageSettings,
+    pub(crate) triage: TriageSettings,
     /// Of campaigns: keys of a run's `config.toml`, over those of the experiment and under those of the arm.
     #[serde(default)]
-    pub settings: Settings,
+    pub(crate) settings: RunOptions,
     /// Of hunts: keys over those of the experiment and under those of the arm.
     #[serde(default)]
-    pub hunt: HuntSettings,
+    pub(crate) hunt: HuntSettings,
     /// Of coverage: keys over those of the experiment.
     #[serde(default)]
-    pub coverage: CoverageSettings,
+    pub(crate) coverage: CoverageSettings,
 }
 
 /// An experiment as its file says it: of hunts if it has `[hunt]`, of coverage if it has `[coverage]`, of campaigns
 /// otherwise.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct Spec {
+pub(crate) struct Spec {
     /// One line that says what is compared.
-    pub title: String,
+    pub(crate) title: String,
     /// Which tables and figures of which paper it reproduces.
     #[serde(default)]
-    pub reproduces: String,
+    pub(crate) reproduces: String,
     /// Of campaigns: the arm that the others are compared with.
-    pub baseline: Option<String>,
+    pub(crate) baseline: Option<String>,
     /// Which tables to make.
-    pub compute: Vec<Compute>,
+    pub(crate) compute: Vec<Compute>,
     /// The master seed of the first repeat; each further repeat has the next. All arms of a repeat share it, so that
     /// they begin with the same population.
     #[serde(default = "first_seed")]
-    pub seed: u64,
+    pub(crate) seed: u64,
     /// What all campaigns have in common: keys of a run's `config.toml`.
     #[serde(default)]
-    pub settings: Settings,
+    pub(crate) settings: RunOptions,
     /// What the triages of all campaigns have in common.
     #[serde(default)]
-    pub triage: TriageSettings,
+    pub(crate) triage: TriageSettings,
     /// What all hunts have in common.
-    pub hunt: Option<HuntSettings>,
+    pub(crate) hunt: Option<HuntSettings>,
     /// What is run to measure coverage.
-    pub coverage: Option<CoverageSettings>,
+    pub(crate) coverage: Option<CoverageSettings>,
     /// Arms of hunts, by STORM's bounds.
-    pub grid: Option<Grid>,
+    pub(crate) grid: Option<Grid>,
     /// What hunts hunt for.
     #[serde(default)]
-    pub defect: Vec<Defect>,
+    pub(crate) defect: Vec<Defect>,
     /// The scales, by name.
-    pub scale: BTreeMap<String, Scale>,
+    pub(crate) scale: BTreeMap<String, Scale>,
     /// What is compared, in the order of the tables.
     #[serde(default)]
-    pub arm: Vec<Arm>,
+    pub(crate) arm: Vec<Arm>,
 }
 
 fn first_seed() -> u64 {
@@ -93,7 +94,7 @@ impl Spec {
     ///
     /// # Errors
     /// [`ExperimentError::Read`]; [`ExperimentError::Parse`] with line and column; [`ExperimentError::Spec`].
-    pub fn read(path: &Path) -> Result<Self, ExperimentError> {
+    pub(crate) fn read(path: &Path) -> Result<Self, ExperimentError> {
         Document::read(path, Spec::of)
     }
 

@@ -9,7 +9,7 @@ use anyhow::Context;
 use super::{Defect, ExperimentFolder, HuntConfig, Phase, Task};
 use crate::defects::oracle::OracleError;
 use crate::defects::reports::List;
-use crate::fuzzing::config::Settings;
+use crate::fuzzing::config::RunOptions;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::EvaluateError;
 use crate::solvers::solver::installed::Solver;
@@ -35,7 +35,7 @@ pub(crate) trait Jobs {
     fn seeds(&self, paths: &[PathBuf]) -> anyhow::Result<Vec<(String, Script)>>;
 
     /// Begins or resumes a search in `root`.
-    fn fuzz(&self, root: &Path, settings: Settings, threads: NonZeroUsize) -> anyhow::Result<()>;
+    fn fuzz(&self, root: &Path, settings: RunOptions, threads: NonZeroUsize) -> anyhow::Result<()>;
 
     /// Groups and confirms the candidates of the search in `root`, on one core.
     fn triage(&self, root: &Path, budget: Duration, confirm_limit: Option<Duration>) -> anyhow::Result<List>;
@@ -77,7 +77,7 @@ impl TaskRun<'_> {
     }
 
     pub(super) fn root(&self) -> PathBuf {
-        self.folder.run(&self.task)
+        self.folder.run_of(&self.task)
     }
 
     /// Decides all that is random.
@@ -86,7 +86,7 @@ impl TaskRun<'_> {
     }
 
     pub(super) fn phase(&self) -> anyhow::Result<Phase> {
-        Ok(self.folder.state(&self.task)?.phase)
+        Ok(self.folder.state_of(&self.task)?.phase)
     }
 }
 

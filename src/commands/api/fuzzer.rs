@@ -1,15 +1,17 @@
 //! A campaign with the defaults of the command line.
 
 use std::num::NonZeroUsize;
+use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use super::defect::{Defect, defects_in};
-use crate::commands::job::fuzz::{self, Afterwards, Asked, Course, ScreeningAsked, known_texts};
-use crate::fuzzing::campaign::preset::variant_named;
-use crate::fuzzing::campaign::{Feedback, Objective};
-use crate::fuzzing::config::Settings;
+use crate::commands::job::fuzz::{self, Afterwards, Asked, Course, known_texts};
+use crate::fuzzing::campaign::{Extensions, Feedback, Sample};
+use crate::fuzzing::config::RunOptions;
 use crate::fuzzing::record::format::Summary;
+use crate::smt::generator::Generator;
+use crate::smt::operator::mutation::Mutator;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::storage::names;
 
@@ -19,13 +21,18 @@ use crate::support::storage::names;
 #[derive(Clone, Debug)]
 #[must_use]
 pub struct Fuzzer {
-    settings: Settings,
+    options: RunOptions,
     variant: Option<String>,
-    objectives: Vec<Objective>,
+    extensions: Extensions,
+    profiles: Option<PathBuf>,
     known: Vec<PathBuf>,
     jobs: NonZeroUsize,
     interrupt: Interrupt,
 }
+
+// A run never changes the builder, so a panic cannot leave it half changed.
+impl UnwindSafe for Fuzzer {}
+impl RefUnwindSafe for Fuzzer {}
 
 /// What a campaign found.
 #[derive(Clone, Debug)]
@@ -43,9 +50,10 @@ impl Fuzzer {
     pub fn new(target: &str, reference: &str) -> Self {
         let (target, reference) = (Some(target.to_owned()), Some(reference.to_owned()));
         Fuzzer {
-            settings: Settings { target, reference, ..Settings::default() },
+            options: RunOptions { target, reference, ..RunOptions::default() },
             variant: None,
-            objectives: Vec::new(),
+            extensions: Extensions::default(),
+            profiles: None,
             known: Vec::new(),
             jobs: crate::support::threads::cores(),
             interrupt: Interrupt::new(),
@@ -54,37 +62,37 @@ impl Fuzzer {
 
     /// Stops after this wall time, which covers search, confirmation and triage.
     pub fn budget(mut self, budget: Duration) -> Self {
-        self.settings.budget = Some(budget);
+        self.options.budget = Some(budget);
         self
     }
 
     /// Stops the search after so many generations.
     pub fn generations(mut self, generations: u32) -> Self {
-        self.settings.generations = Some(generations);
+        self.options.generations = Some(generations);
         self
     }
 
     /// The CPU time in which the target must fail to answer. The default search has 1 s.
     pub fn limit(mut self, limit: Duration) -> Self {
-        self.settings.limit = Some(limit);
+        self.options.limit = Some(limit);
         self
     }
 
     /// The random seed. The default is 0, or with [`Self::known`] one that those runs did not have.
     pub fn seed(mut self, seed: u64) -> Self {
-        self.settings.seed = Some(seed);
+        self.options.seed = Some(seed);
         self
     }
 
     /// What fresh scripts are about, as `--generator` names it. The default is `strings`.
     pub fn generator(mut self, name: &str) -> Self {
-        self.settings.generator = Some(name.to_owned());
+        self.options.generator = Some(name.to_owned());
         self
     }
 
     /// Starts with the scripts in this folder.
     pub fn seeds(mut self, folder: impl Into<PathBuf>) -> Self {
-        self.settings.seeds = Some(folder.into());
+        self.options.seeds = Some(folder.into());
         self
     }
 
@@ -93,13 +101,45 @@ impl Fuzzer {
         Fuzzer { variant: Some(name.to_owned()), ..self }
     }
 
-    /// Adds an objective to those of the search. The run records its name, and goes on only with the same objectives.
+    /// A file that describes further solvers, as `--profiles` takes it.
+    pub fn profiles(self, file: impl Into<PathBuf>) -> Self {
+        Fuzzer { profiles: Some(file.into()), ..self }
+    }
+
+    /// Adds a source of fresh scripts. Those that the run's solvers or logic do not admit are left out. `evaluations.csv` has
+    /// `name` as their operator.
+    pub fn add_generator(mut self, name: &str, generator: impl Generator + 'static) -> Self {
+        self.extensions.add_generator(name, generator);
+        self
+    }
+
+    /// Adds a source of mutants of the population. `evaluations.csv` has the mutator's name as their operator.
     ///
     /// ```no_run
-    #[doc = include_str!("../../../examples/objective.rs")]
+    #[doc = include_str!("../../../examples/extend.rs")]
     /// ```
+    pub fn add_mutator(mut self, mutator: impl Mutator + 'static) -> Self {
+        self.extensions.add_mutator(mutator);
+        self
+    }
+
+    /// Adds an objective that the search maximises. It is asked again in each generation, and must depend on its sample alone.
     pub fn objective(mut self, name: &str, feedback: Feedback) -> Self {
-        self.objectives.push(Objective { name: name.to_owned(), feedback });
+        self.extensions.add_objective(name, feedback);
+        self
+    }
+
+    /// Adds an objective that remembers what it has seen. It is asked once about each valid script, in the order of their
+    /// numbers, and the script keeps that value.
+    ///
+    /// Each run works on a clone of `objective`. A resumed or replayed run shows that clone all recorded scripts again, so it
+    /// comes to the same state.
+    pub fn stateful_objective(
+        mut self,
+        name: &str,
+        objective: impl FnMut(&Sample<'_>) -> f64 + Clone + Send + Sync + 'static,
+    ) -> Self {
+        self.extensions.add_stateful_objective(name, objective);
         self
     }
 
@@ -135,22 +175,31 @@ impl Fuzzer {
         self.fuzz(|asked| Course::Resumed(asked, run.as_ref()))
     }
 
+    /// Repeats the campaign in the folder `run` on its recorded evaluations, without solvers, and records that in the new folder
+    /// `out`. Of this builder's settings only the added objectives count, which must be those of the run.
+    ///
+    /// # Errors
+    /// The run cannot be read, has other objectives, or results cannot be written.
+    pub fn replay(&self, run: impl AsRef<Path>, out: impl AsRef<Path>) -> anyhow::Result<Outcome> {
+        self.fuzz(|asked| Course::Replayed { root: run.as_ref(), out: out.as_ref(), extensions: asked.extensions })
+    }
+
     fn fuzz<'a>(&'a self, course: impl FnOnce(Asked<'a>) -> Course<'a>) -> anyhow::Result<Outcome> {
-        let (variant, named) =
-            self.variant.as_deref().map(variant_named).transpose().map_err(anyhow::Error::msg)?.unzip();
-        let mut settings = Settings { variant, known: known_texts(&self.known)?, ..self.settings.clone() };
-        settings.relative_to(Path::new(""));
-        let afterwards = Afterwards { triages: true, hunts: true, jobs: self.jobs, profiles: None };
+        let mut options = RunOptions {
+            variant: self.variant.as_deref().map(str::parse).transpose().map_err(anyhow::Error::msg)?,
+            known: known_texts(&self.known)?,
+            added: Some(self.extensions.names()),
+            ..self.options.clone()
+        };
+        options.relative_to(Path::new(""));
+        let profiles = self.profiles.as_deref();
+        let afterwards = Afterwards { triages: true, hunts: true, jobs: self.jobs, profiles };
         let asked = Asked {
-            settings,
-            screening: ScreeningAsked {
-                ladder: true,
-                variant: named.flatten(),
-                objectives: self.objectives.clone(),
-                ..ScreeningAsked::default()
-            },
+            options,
+            prefers_work: false,
+            extensions: self.extensions.clone(),
             known: &self.known,
-            profiles: None,
+            profiles,
             jobs: self.jobs.get(),
             reserve: afterwards.reserve(true),
         };

@@ -17,6 +17,7 @@ pub struct Triager {
     reference: String,
     limit: Duration,
     budget: Option<Duration>,
+    profiles: Option<PathBuf>,
     jobs: NonZeroUsize,
     interrupt: Interrupt,
 }
@@ -29,6 +30,7 @@ impl Triager {
             reference: reference.to_owned(),
             limit: Duration::from_secs(1),
             budget: None,
+            profiles: None,
             jobs: crate::support::threads::cores(),
             interrupt: Interrupt::new(),
         }
@@ -42,6 +44,11 @@ impl Triager {
     /// Begins no further step after this CPU time of solvers.
     pub fn solver_budget(self, budget: Duration) -> Self {
         Triager { budget: Some(budget), ..self }
+    }
+
+    /// A file that describes further solvers, as `--profiles` takes it.
+    pub fn profiles(self, file: impl Into<PathBuf>) -> Self {
+        Triager { profiles: Some(file.into()), ..self }
     }
 
     /// How many solvers run at once. The default is all cores.
@@ -75,7 +82,7 @@ impl Triager {
             known: Vec::new(),
             no_explain: false,
             jobs: self.jobs,
-            profiles: None,
+            profiles: self.profiles.clone(),
             extent: Extent::Reports,
         };
         triage::listed(&request, &self.interrupt)?;

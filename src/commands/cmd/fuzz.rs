@@ -1,22 +1,22 @@
 //! `fuzz`: one campaign — new, resumed, or replayed.
 
-mod added;
-
+use std::collections::BTreeSet;
 use std::io::Write;
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-pub(crate) use added::Added;
 use anyhow::Context;
 
 use crate::commands::exit::Status;
-use crate::commands::job::fuzz::{self as job, Afterwards, Asked, Course, ScreeningAsked, known_texts};
+use crate::commands::job::fuzz::{self as job, Afterwards, Asked, Course, known_texts};
 use crate::commands::job::place::first_free;
-use crate::fuzzing::campaign::preset::variant_named;
+use crate::defects::oracle::model_search;
+use crate::fuzzing::campaign::Extensions;
 use crate::fuzzing::config::{
-    ConfirmSettings, CoverageMode, CoverageSettings, Mutators, ObserveSettings, Rescore, Settings, TraceSettings,
+    ConfirmSettings, CoverageMode, CoverageSettings, Mutators, ObserveSettings, Rescore, RunOptions, TraceSettings,
 };
+use crate::fuzzing::record::read_options;
 use crate::fuzzing::search::Variant;
 use crate::smt::generator;
 use crate::solvers::evaluate::Fusion;
@@ -50,156 +50,164 @@ const OUTPUT: &str = "Output";
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
-pub struct FuzzArgs {
+pub(crate) struct Arguments {
     /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME" [default:
     /// z3str3]
     #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
-    pub target: Option<String>,
+    pub(crate) target: Option<String>,
     /// The known solver that an executable target is like, NAME or NAME@VERSION [default: what its --version says]
     #[arg(long, value_name = "NAME", requires = "target", help_heading = SOLVERS)]
-    pub like: Option<String>,
+    pub(crate) like: Option<String>,
     /// The solver that its times are compared with. May be repeated: the first answer counts. Beside a solver,
     /// small-models lets the built-in evaluator search for a model [default: cvc4]
     #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
-    pub reference: Option<String>,
+    pub(crate) reference: Vec<String>,
     /// The instrumented build of the target, or "none" [default: NAME-gcov at the target's version, if there is one]
     #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
-    pub instrumented: Option<String>,
+    pub(crate) instrumented: Option<String>,
     /// A file that describes further solvers
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
-    pub profiles: Option<PathBuf>,
+    pub(crate) profiles: Option<PathBuf>,
     /// Stop after this wall time, such as 10m or 24h. It covers search, confirmation, triage and hunt. A run may
     /// overrun it by 5 s [default: until Ctrl-C]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
-    pub budget: Option<Duration>,
+    pub(crate) budget: Option<Duration>,
     /// Stop once the solver runs that the variant needs have used this CPU time, however busy the machine is
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
-    pub solver_budget: Option<Duration>,
+    pub(crate) solver_budget: Option<Duration>,
     /// Stop after N evaluations
     #[arg(long, value_name = "N", value_parser = whole::<u64>, help_heading = STOP)]
-    pub evaluations: Option<u64>,
+    pub(crate) evaluations: Option<u64>,
     /// Stop after N generations
     #[arg(long, value_name = "N", value_parser = whole::<u32>, help_heading = STOP)]
-    pub generations: Option<u32>,
+    pub(crate) generations: Option<u32>,
     /// Stop after N generations without a better mean t-score
     #[arg(long, value_name = "N", value_parser = whole::<u32>, help_heading = STOP)]
-    pub stagnation: Option<u32>,
+    pub(crate) stagnation: Option<u32>,
     /// How to search. work: NSGA-II on the solvers' own counts of work. diverse: mostly fresh scripts, and the best
     /// script of each set of operators survives. fresh: random scripts. paper (or default): the paper's search; with
     /// --no-learn, its exact algorithm [default: work; diverse for solvers other than Z3, CVC4 and cvc5, and with --seeds,
     /// --mutators, --crossover, --mutation, --stagnation, --no-ladder or --generator all]
     #[arg(long, value_name = "VARIANT", help_heading = SEARCH)]
-    pub variant: Option<Variant>,
+    pub(crate) variant: Option<Variant>,
     /// The theory of fresh scripts. all shares the budget among all theories; seeds only mutates --seeds
     /// [default: strings]
     #[arg(long, value_name = "NAME", value_parser = clap::builder::PossibleValuesParser::new(generator::graded::generator_names()), help_heading = SEARCH)]
-    pub generator: Option<String>,
+    pub(crate) generator: Option<String>,
     /// Start with this script, or with those below this folder; - is standard input
     #[arg(long, short = 'i', value_name = "DIR", help_heading = SEARCH)]
-    pub seeds: Option<PathBuf>,
+    pub(crate) seeds: Option<PathBuf>,
     /// Leave out the causes of an earlier run or triage, a known.jsonl, a file of patterns or a script; may be repeated
     #[arg(long, value_name = "PATH", conflicts_with_all = ["resume", "no_learn"], help_heading = SEARCH)]
-    pub known: Vec<PathBuf>,
+    pub(crate) known: Vec<PathBuf>,
     /// Do not learn what makes candidates slow. Otherwise the run learns the pattern of each defect once, and leaves it
     /// out of nine of ten scripts from then on, which the paper does not do
     #[arg(long, help_heading = SEARCH)]
-    pub no_learn: bool,
+    pub(crate) no_learn: bool,
     /// The random seed [default: 0, or one more than that of the --known runs]
     #[arg(long, value_name = "N", value_parser = whole::<u64>, help_heading = SEARCH)]
-    pub seed: Option<u64>,
+    pub(crate) seed: Option<u64>,
     /// Population size [default: 40]
     #[arg(long, value_name = "N", value_parser = positive::<u32>, help_heading = SEARCH)]
-    pub pop: Option<u32>,
+    pub(crate) pop: Option<u32>,
     /// Crossover probability [default: 0.75]
     #[arg(long, value_name = "P", help_heading = SEARCH)]
-    pub crossover: Option<f64>,
+    pub(crate) crossover: Option<f64>,
     /// Mutation probability [default: 0.25]
     #[arg(long, value_name = "P", help_heading = SEARCH)]
-    pub mutation: Option<f64>,
+    pub(crate) mutation: Option<f64>,
     /// Which mutations offspring get [default: variant]
     #[arg(long, value_name = "NAME", value_enum, help_heading = SEARCH)]
-    pub mutators: Option<Mutators>,
+    pub(crate) mutators: Option<Mutators>,
     /// A file with the signatures of further operators; may be repeated
     #[arg(long, value_name = "FILE", help_heading = SEARCH)]
-    pub theory: Vec<PathBuf>,
+    pub(crate) theory: Vec<PathBuf>,
     /// CPU time of target and reference [default: 1s; 5s with the paper's variants]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = MEASURING)]
-    pub limit: Option<Duration>,
+    pub(crate) limit: Option<Duration>,
     /// CPU time of the run that yields coverage and trace [default: 1s, or 500ms where the limit is 1s by default]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = MEASURING)]
-    pub observe_limit: Option<Duration>,
+    pub(crate) observe_limit: Option<Duration>,
     /// A deterministic limit for that run, in the target's own units (Z3: rlimit); 0 for none [default: what it
     /// usually reaches within --observe-limit]
     #[arg(long, value_name = "N", help_heading = MEASURING)]
-    pub observe_soft_limit: Option<u64>,
+    pub(crate) observe_soft_limit: Option<u64>,
     /// Whether coverage and trace come from one run or two [default: fused]
     #[arg(long, value_name = "RUNS", help_heading = MEASURING)]
-    pub observe_runs: Option<Fusion>,
+    pub(crate) observe_runs: Option<Fusion>,
     /// With the `stringfuzz` variants: time the target N times on each script; the median counts [default: 8]
     #[arg(long, value_name = "N", value_parser = positive::<u32>, help_heading = MEASURING)]
-    pub timings: Option<u32>,
+    pub(crate) timings: Option<u32>,
     /// Cut traces after N lines, and end the run that writes them [default: never]
     #[arg(long, value_name = "N", help_heading = MEASURING)]
-    pub trace_max_lines: Option<u64>,
+    pub(crate) trace_max_lines: Option<u64>,
     /// Which lines of traces are compared [default: raw]
     #[arg(long, value_name = "LINES", help_heading = MEASURING)]
-    pub trace_lines: Option<TraceLines>,
+    pub(crate) trace_lines: Option<TraceLines>,
     /// How the coverage archive is kept [default: snapshot]
     #[arg(long, value_name = "MODE", help_heading = MEASURING)]
-    pub coverage_mode: Option<CoverageMode>,
+    pub(crate) coverage_mode: Option<CoverageMode>,
     /// When coverage is scored again [default: each-generation]
     #[arg(long, value_name = "WHEN", help_heading = MEASURING)]
-    pub coverage_rescore: Option<Rescore>,
+    pub(crate) coverage_rescore: Option<Rescore>,
     /// Evaluations to run at once [default: all cores]
     #[arg(long, short, value_name = "N", value_parser = positive::<NonZeroUsize>, help_heading = MEASURING)]
-    pub jobs: Option<NonZeroUsize>,
+    pub(crate) jobs: Option<NonZeroUsize>,
+    /// Give a variant of the paper the fork servers and short limits of the default search
+    #[arg(long, conflicts_with = "no_ladder", help_heading = MEASURING)]
+    pub(crate) ladder: bool,
+    /// Run both solvers as new processes on every script, and the target to the whole --limit; no small scripts. Otherwise
+    /// the default search runs it briefly, and to an eighth of the limit only if a reference answers
+    #[arg(long, help_heading = MEASURING)]
+    pub(crate) no_ladder: bool,
     /// CPU time of confirmation runs [default: 4 times the limit, or 5s where the limit is 1s by default]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = AFTERWARDS)]
-    pub confirm_limit: Option<Duration>,
+    pub(crate) confirm_limit: Option<Duration>,
     /// Do not confirm candidates
     #[arg(long, help_heading = AFTERWARDS)]
-    pub no_confirm: bool,
+    pub(crate) no_confirm: bool,
     /// Skip the triage of what was found. The search leaves it a tenth of the --budget; without a budget, it may take a
     /// tenth of the run's CPU time, or two minutes if that is more
     #[arg(long, help_heading = AFTERWARDS)]
-    pub no_triage: bool,
+    pub(crate) no_triage: bool,
     /// Skip the hunt among scripts on which a solver may be wrong. The search leaves it a twentieth of the --budget;
     /// without a budget, it may take a twentieth of the run's CPU time, or one minute if that is more
     #[arg(long, help_heading = AFTERWARDS)]
-    pub no_hunt: bool,
+    pub(crate) no_hunt: bool,
     /// Where to record the run; must not exist [default: runs/fuzz-001, or the next free number]
     #[arg(long, short, value_name = "DIR", conflicts_with = "resume", help_heading = OUTPUT)]
-    pub out: Option<PathBuf>,
+    pub(crate) out: Option<PathBuf>,
     /// Continue the run in DIR; only when to stop and confirmation may change
     #[arg(long, value_name = "DIR", conflicts_with = "replay", help_heading = OUTPUT)]
-    pub resume: Option<PathBuf>,
+    pub(crate) resume: Option<PathBuf>,
     /// Repeat the run in DIR on its recorded evaluations, without solvers
     #[arg(long, value_name = "DIR", requires = "out", help_heading = OUTPUT)]
-    pub replay: Option<PathBuf>,
+    pub(crate) replay: Option<PathBuf>,
     /// A configuration file; options on the command line override it
     #[arg(long, value_name = "FILE", help_heading = OUTPUT)]
-    pub config: Option<PathBuf>,
+    pub(crate) config: Option<PathBuf>,
     /// Exit with code 1 if a defect is confirmed, or the run's hunt finds target or reference wrong; not for what is --known
     #[arg(long, help_heading = OUTPUT)]
-    pub fail_on_defect: bool,
+    pub(crate) fail_on_defect: bool,
     /// Print the summary as JSON
     #[arg(long, help_heading = OUTPUT)]
-    pub json: bool,
+    pub(crate) json: bool,
 }
 
-impl FuzzArgs {
+impl Arguments {
     /// What the command line sets.
-    fn settings(&self) -> anyhow::Result<Settings> {
-        let mut settings = Settings {
+    fn options(&self) -> anyhow::Result<RunOptions> {
+        let mut options = RunOptions {
             learn: self.no_learn.then_some(false),
             known: known_texts(&self.known)?,
             target: self.target.as_ref().map(|target| match &self.like {
                 Some(known) => format!("{target} {}", likeness::option(known)),
                 None => target.clone(),
             }),
-            reference: self.reference.clone(),
+            further_references: (!self.reference.is_empty()).then(|| self.reference.clone()),
             instrumented: self.instrumented.clone(),
             variant: self.variant,
+            ladder: (self.ladder || self.no_ladder).then_some(self.ladder),
             seed: self.seed,
             population: self.pop,
             crossover: self.crossover,
@@ -225,35 +233,31 @@ impl FuzzArgs {
                 limit: self.confirm_limit,
                 share: None,
             },
-            resolved: None,
+            ..RunOptions::default()
         };
-        settings.relative_to(Path::new(""));
-        Ok(settings)
+        options.relative_to(Path::new(""));
+        if let Some(all) = &mut options.further_references {
+            let mut seen = BTreeSet::new();
+            all.retain(|name| seen.insert(name.clone()));
+            // The search for small models cannot be the first reference.
+            options.reference = all.iter().position(|name| name != model_search::NAME).map(|place| all.remove(place));
+        }
+        Ok(options)
     }
 
-    fn asked(&self, added: &Added) -> anyhow::Result<Asked<'_>> {
-        let read = |path| Settings::read_with_variant(path, |name| Ok(variant_named(name)?.1));
-        let (file, variant_in_file) = self.config.as_deref().map(read).transpose()?.unwrap_or_default();
-        let (reference, further_references) = added.references(self.config.as_deref())?;
-        let ours = self.settings()?;
-        let settings = Settings { reference: reference.or(ours.reference.clone()), ..ours }.or(file);
-        let keeps_variant = settings.variant == Some(Variant::Diverse)
-            && !added.no_ladder
-            && !settings.generator.as_deref().is_some_and(generator::graded::is_scheduled);
+    fn asked(&self) -> anyhow::Result<Asked<'_>> {
+        let file = self.config.as_deref().map(read_options).transpose()?.unwrap_or_default();
+        let is_of_a_run = file.screening.is_some();
+        let mut options = self.options()?.or(file);
+        // A run has mostly chosen its variant itself, so that gives way to the user's --no-ladder or --generator.
+        if is_of_a_run && self.variant.is_none() && !options.admits_work() {
+            options.variant = options.variant.map(|it| if it.needs_ladder() { Variant::Diverse } else { it });
+        }
         Ok(Asked {
-            settings,
+            options,
+            prefers_work: false,
+            extensions: Extensions::default(),
             known: &self.known,
-            screening: ScreeningAsked {
-                further_references,
-                ladder: !added.no_ladder,
-                ladder_for_all: added.ladder,
-                variant: if self.variant.is_some() {
-                    added.variant
-                } else {
-                    variant_in_file.or(Added::variant_of(self.config.as_deref().filter(|_| keeps_variant))?)
-                },
-                ..ScreeningAsked::default()
-            },
             profiles: self.profiles.as_deref(),
             jobs: self.jobs().get(),
             reserve: self.afterwards().reserve(!self.no_confirm),
@@ -261,11 +265,11 @@ impl FuzzArgs {
     }
 
     /// What is to be done; a new record goes to `out`.
-    fn course<'a>(&'a self, added: &Added, out: &'a Path) -> anyhow::Result<Course<'a>> {
+    fn course<'a>(&'a self, out: &'a Path) -> anyhow::Result<Course<'a>> {
         Ok(match (&self.resume, &self.replay) {
-            (Some(root), _) => Course::Resumed(self.asked(added)?, root),
-            (None, Some(root)) => Course::Replayed(root, out),
-            (None, None) => Course::New(self.asked(added)?.with_defaults(), out),
+            (Some(root), _) => Course::Resumed(self.asked()?, root),
+            (None, Some(root)) => Course::Replayed { root, out, extensions: Extensions::default() },
+            (None, None) => Course::New(self.asked()?.with_defaults(), out),
         })
     }
 
@@ -282,28 +286,16 @@ impl FuzzArgs {
     fn jobs(&self) -> NonZeroUsize {
         self.jobs.unwrap_or_else(crate::support::threads::cores)
     }
-}
 
-/// Runs the campaign and prints its summary to `output`.
-///
-/// # Errors
-/// When the user asks for what cannot be had, a solver is missing, or results cannot be written.
-pub fn run(args: &FuzzArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
-    run_with((args, &Added::default()), interrupt, output)
-}
-
-/// The same, with the options that [`FuzzArgs`] has no fields for.
-pub(crate) fn run_with(
-    (args, added): (&FuzzArgs, &Added),
-    interrupt: &Interrupt,
-    output: &mut dyn Write,
-) -> anyhow::Result<Status> {
-    let out = args.out.clone().unwrap_or_else(|| first_free("runs/fuzz"));
-    let fuzzed = job::run(|| args.course(added, &out), &args.afterwards(), interrupt)?;
-    fuzzed.print(args.json, output).context("cannot write the summary")?;
-    Ok(match () {
-        () if fuzzed.is_interrupted => Status::Interrupted,
-        () if args.fail_on_defect && fuzzed.summary.defects + fuzzed.other_failures > 0 => Status::DefectsFound,
-        () => Status::Done,
-    })
+    /// Runs the campaign and prints its summary to `output`.
+    pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+        let out = self.out.clone().unwrap_or_else(|| first_free("runs/fuzz"));
+        let fuzzed = job::run(|| self.course(&out), &self.afterwards(), interrupt)?;
+        fuzzed.print(self.json, output).context("cannot write the summary")?;
+        Ok(match () {
+            () if fuzzed.is_interrupted => Status::Interrupted,
+            () if self.fail_on_defect && fuzzed.summary.defects + fuzzed.other_failures > 0 => Status::DefectsFound,
+            () => Status::Done,
+        })
+    }
 }

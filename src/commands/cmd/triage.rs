@@ -85,7 +85,7 @@ pub struct TriageArgs {
 impl TriageArgs {
     fn request(&self) -> anyhow::Result<TriageRequest> {
         let is_named = self.target.is_some() && self.reference.is_some() && self.limit.is_some();
-        let usual = job::usual_settings(if is_named { &[] } else { &self.inputs })?;
+        let usual = job::usual_config(if is_named { &[] } else { &self.inputs })?;
         let or = |named: &Option<SolverSpec>, usual: &str| named.clone().map_or_else(|| SolverSpec::parse(usual), Ok);
         Ok(TriageRequest {
             inputs: self.inputs.clone(),

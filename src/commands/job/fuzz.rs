@@ -2,13 +2,10 @@
 
 pub(super) mod aftermath;
 mod afterwards;
-mod bench;
 mod campaign;
 mod earlier;
 mod job_summary;
-mod old_replay;
 mod roles;
-mod screening;
 mod seeds;
 mod summary;
 mod suspects;
@@ -16,12 +13,11 @@ mod suspects;
 use std::path::{Path, PathBuf};
 
 use crate::commands::console::Console;
-use crate::fuzzing::campaign::StopReason;
+use crate::fuzzing::campaign::{Extensions, StopReason};
 use crate::fuzzing::record::format::Summary;
 use crate::solvers::solver::process::Interrupt;
 pub(crate) use afterwards::Afterwards;
-pub(crate) use campaign::{Asked, begin, cause, resume};
-pub(crate) use screening::ScreeningAsked;
+pub(crate) use campaign::{Asked, begin, resume};
 
 /// What is to be done.
 #[derive(Debug)]
@@ -30,8 +26,8 @@ pub(crate) enum Course<'a> {
     New(Asked<'a>, &'a Path),
     /// The campaign in this folder goes on.
     Resumed(Asked<'a>, &'a Path),
-    /// The first folder's campaign again on its recorded evaluations; the second is the new record.
-    Replayed(&'a Path, &'a Path),
+    /// The campaign in `root` again on its recorded evaluations, recorded in `out`.
+    Replayed { root: &'a Path, out: &'a Path, extensions: Extensions },
 }
 
 /// A run that has ended, or was interrupted.
@@ -68,12 +64,14 @@ pub(crate) fn run<'a>(
     let ended = course().and_then(|course| {
         let (root, replayed) = match &course {
             Course::New(_, root) | Course::Resumed(_, root) => (*root, None),
-            Course::Replayed(source, root) => (*root, Some(*source)),
+            Course::Replayed { root, out, .. } => (*out, Some(*root)),
         };
         let report = match course {
             Course::New(asked, out) => begin(asked, out, interrupt, &console),
             Course::Resumed(asked, root) => resume(asked, root, interrupt, &console),
-            Course::Replayed(source, out) => campaign::replay(after.jobs.get(), source, out, interrupt, &console),
+            Course::Replayed { root, out, extensions } => {
+                campaign::replay(root, out, &extensions, after.jobs.get(), interrupt, &console)
+            }
         };
         Ok((report?, root, replayed))
     });

@@ -9,7 +9,7 @@ use anyhow::Context as _;
 
 use crate::defects::oracle::model::remove_printing;
 use crate::defects::oracle::queries::NO_QUERY;
-use crate::fuzzing::config::{Settings, absolute};
+use crate::fuzzing::config::{RunOptions, absolute};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, detect, parse, parse_lenient};
 use crate::smt::smtlib::script::Script;
@@ -99,7 +99,7 @@ pub(crate) fn dialect_in_run(file: &Path, text: &str) -> Option<Dialect> {
         [names::POPULATION, names::CANDIDATES, names::DEFECTS, names::TRIAGE].iter().any(|name| it.ends_with(name))
     };
     let config = absolute(file).ancestors().find(holds_scripts)?.with_file_name(names::CONFIG);
-    Some(Settings::read(&config).ok()?.resolved?.target_dialect)
+    Some(RunOptions::read(&config).ok()?.resolved?.target_dialect)
 }
 
 /// Whether solvers of SMT-LIB 2.5 and 2.6 read the string literals of a script differently.

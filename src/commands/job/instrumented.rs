@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use crate::fuzzing::search::Variant;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::profile::Profiles;
 use crate::solvers::solver::provision::{Cache, ProvisionError, find};
@@ -54,18 +53,16 @@ pub(crate) fn twin_or_reason(
 /// The same for a run that names none; a run that goes on without says so in `notes`.
 ///
 /// # Errors
-/// One that is described, and not installed, but for [`Variant::Diverse`]: a run of the paper's that lacked an objective
+/// One that is described, and not installed: a run of the paper's that lacked an objective
 /// would be compared with runs that had it.
 pub(crate) fn for_run(
     target: &Solver,
-    variant: Variant,
-    (profiles, cache): (&Profiles, &Cache),
+    profiles: &Profiles,
+    cache: &Cache,
     notes: &mut Vec<String>,
 ) -> anyhow::Result<Option<Solver>> {
-    if variant != Variant::Diverse {
-        // Fails where one is described, and not installed.
-        instrumented_twin(target, profiles, cache).context(NO_COVERAGE)?;
-    }
+    // Fails where one is described, and not installed.
+    instrumented_twin(target, profiles, cache).context(NO_COVERAGE)?;
     match twin_or_reason(target, profiles, cache)? {
         Ok(twin) => Ok(Some(twin)),
         Err([why, hint]) => {

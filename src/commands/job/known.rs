@@ -9,7 +9,7 @@ use super::patterns::{lessons_in, script_in};
 use super::recorded::recorded;
 use crate::defects::store::views::INSTANCE;
 use crate::defects::store::views::{CLUSTERS, JSON};
-use crate::defects::store::{Setting, Store, import};
+use crate::defects::store::{Store, import};
 use crate::support::storage::names;
 
 /// Adds what is known at a path to a store.
@@ -19,7 +19,7 @@ use crate::support::storage::names;
 pub(super) fn add_known(store: &mut Store, path: &Path) -> anyhow::Result<()> {
     let path = whole_record(path);
     if Results::Run.are_in(path) {
-        import::as_known(store, &import::of_run(path, &Setting::of_run(&recorded(path)?.0))?, path);
+        import::as_known(store, &import::of_run(path, &recorded(path)?.0.store_setting())?, path);
         let is_triage = |it: &&PathBuf| {
             it.is_dir() && it.file_name().is_some_and(|it| it.to_string_lossy().starts_with(names::TRIAGE))
         };

@@ -5,30 +5,30 @@ use std::path::Path;
 
 use anyhow::Context;
 
-use crate::fuzzing::config::{Config, Settings};
+use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::{Environment, SolverRecord};
-use crate::fuzzing::record::read_environment;
+use crate::fuzzing::record::{config_of_run, read_environment};
 use crate::solvers::solver::installed::Solver;
 use crate::support::stderr::say;
 use crate::support::storage::{RecordError, names, version};
 
 /// The configuration and the environment of an earlier run.
-pub(crate) fn recorded(root: &Path) -> anyhow::Result<(Config, Environment)> {
+pub(crate) fn recorded(root: &Path) -> anyhow::Result<(RunConfig, Environment)> {
     version::check(root)?;
     let config = root.join(names::CONFIG);
     if !config.is_file() {
         return Err(RecordError::NotARun { path: root.to_owned(), missing: names::CONFIG }.into());
     }
-    let settings = Settings::read(&config)?;
+    let options = RunOptions::read(&config)?;
     // A run's own configuration says everything: defaults in place of what is lost would be another run's.
-    if settings.target.is_none() || settings.reference.is_none() || settings.seed.is_none() {
+    if options.target.is_none() || options.reference.is_none() || options.seed.is_none() {
         return Err(RecordError::damaged(&config, "it does not name target, reference and seed").into());
     }
-    Ok((Config::resolve(settings)?, read_environment(root)?))
+    Ok((config_of_run(options, root)?, read_environment(root)?))
 }
 
 /// Adds the operators of the run's theories to the signature table.
-pub(crate) fn load_theories(config: &Config) -> anyhow::Result<()> {
+pub(crate) fn load_theories(config: &RunConfig) -> anyhow::Result<()> {
     super::input::load_theories(&config.theories)
 }
 

@@ -15,7 +15,8 @@ use crate::commands::job::recorded::recorded;
 use crate::defects::reports::Stopped;
 use crate::defects::store::views::{self, CLUSTERS, List, RunFolders};
 use crate::defects::store::{Dismissal, Examine, Plan, Session, Stage, Step, Store, Told, advance, import, is_pending};
-use crate::fuzzing::config::{Config, Settings};
+use crate::fuzzing::campaign::CampaignError;
+use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::read_summary;
 use crate::report;
 use crate::solvers::solver::process::Interrupt;
@@ -58,7 +59,7 @@ pub struct TriageRequest {
 
 impl TriageRequest {
     /// The triage of a run in the run's own folder, with its solvers and limits, on one core and without a budget.
-    pub(crate) fn of_run(root: &Path, config: &Config, profiles: Option<&Path>) -> anyhow::Result<Self> {
+    pub(crate) fn of_run(root: &Path, config: &RunConfig, profiles: Option<&Path>) -> anyhow::Result<Self> {
         Ok(TriageRequest {
             inputs: vec![root.to_owned()],
             out: root.join(names::TRIAGE),
@@ -92,13 +93,13 @@ pub enum Extent {
 ///
 /// # Errors
 /// That run's configuration is damaged.
-pub fn usual_settings(inputs: &[PathBuf]) -> anyhow::Result<Config> {
+pub(crate) fn usual_config(inputs: &[PathBuf]) -> anyhow::Result<RunConfig> {
     inputs.iter().try_for_each(|input| version::check(input))?;
     match inputs.iter().find(|input| input.join(names::CONFIG).is_file()) {
         Some(run) => {
             Ok(recorded(run).context("name --target, --reference and --limit to replace the run's settings")?.0)
         }
-        None => Ok(Config::resolve(Settings::default())?),
+        None => Ok(RunConfig::resolve(RunOptions::default())?),
     }
 }
 
@@ -196,7 +197,9 @@ impl Triaging<'_> {
         loop {
             let left = self.args.budget.map(|budget| budget.as_secs_f64() + free - store.seconds());
             let plan = Plan::of_triage(store, left, further);
-            match advance(store, self.session, &plan, &tell, halt).map_err(|error| super::fuzz::cause(error.into()))? {
+            match advance(store, self.session, &plan, &tell, halt)
+                .map_err(|error| CampaignError::from(error).into_cause())?
+            {
                 // If the program is killed now, this is what it leaves.
                 Some(Step::Locate) => drop(self.write(store, Some(Stopped::Interrupted), 0)?),
                 Some(_) => {}

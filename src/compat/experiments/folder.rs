@@ -1,11 +1,12 @@
 //! The released ways into an experiment's folder, which take and give the released plan.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use super::plan::Plan;
+use super::spec::{Arm, Campaigns};
 use crate::experiments::plan_file::PlanFile;
-use crate::experiments::tables::{self, ArmRuns};
-use crate::experiments::{Campaigns, ExperimentError, ExperimentFolder};
+use crate::experiments::tables::{self, Measure};
+use crate::experiments::{ExperimentError, ExperimentFolder, RunMeasures};
 
 impl ExperimentFolder {
     /// Makes the folder of a plan, or goes on in one that holds runs of it.
@@ -35,6 +36,22 @@ impl ExperimentFolder {
     }
 }
 
+/// The finished runs of one arm.
+#[derive(Clone, Debug)]
+pub struct ArmRuns<'a> {
+    /// The arm.
+    pub arm: &'a Arm,
+    /// Its runs: the repeat, the run directory, the numbers.
+    pub runs: Vec<(u32, PathBuf, RunMeasures)>,
+}
+
+impl ArmRuns<'_> {
+    /// The values of a measure, one for each run that measured it.
+    pub fn values(&self, measure: &Measure) -> Vec<f64> {
+        self.runs.iter().filter_map(|(_, _, run)| (measure.of)(run)).collect()
+    }
+}
+
 /// The finished runs of an experiment.
 #[derive(Clone, Debug)]
 pub struct Collected<'a> {
@@ -52,7 +69,10 @@ impl<'a> Collected<'a> {
     /// # Errors
     /// [`ExperimentError::NothingFinished`], [`ExperimentError::Record`].
     pub fn read(folder: &'a ExperimentFolder, campaigns: &'a Campaigns) -> Result<Self, ExperimentError> {
-        Ok(Collected { plan: folder.plan(), campaigns, arms: tables::Collected::read(folder, campaigns)?.arms })
+        let (plan, current) = (folder.plan(), campaigns.current());
+        let read = tables::Collected::read(folder, &current)?.arms;
+        let arms = plan.arms.iter().zip(read).map(|(arm, read)| ArmRuns { arm, runs: read.runs }).collect();
+        Ok(Collected { plan, campaigns, arms })
     }
 
     /// The arm that the others are compared with.
@@ -62,15 +82,19 @@ impl<'a> Collected<'a> {
 
     /// How many runs are finished, of how many.
     pub fn finished(&self) -> String {
-        tables::Collected { plan: &self.plan.current(), campaigns: self.campaigns, arms: self.arms.clone() }.finished()
+        let arms: Vec<_> = self.arms.iter().map(|it| it.arm.current()).collect();
+        let arms =
+            arms.iter().zip(&self.arms).map(|(arm, it)| tables::ArmRuns { arm, runs: it.runs.clone() }).collect();
+        tables::Collected { plan: &self.plan.current(), campaigns: &self.campaigns.current(), arms }.finished()
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::super::plan::Runs;
+    use super::super::spec::Spec;
     use super::*;
-    use crate::experiments::{self, Adjustments, Spec};
+    use crate::experiments::{self, Adjustments};
 
     fn built_in(name: &str) -> std::path::PathBuf {
         Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments").join(name).with_extension("toml")

@@ -2,8 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::spec::{Arm, Campaigns, Spec};
+use super::tasks::Task;
 use crate::experiments::plan_file::PlanFile;
-use crate::experiments::{self, Adjustments, Arm, Campaigns, Compute, Coverages, ExperimentError, Hunts, Spec, Task};
+use crate::experiments::{self, Adjustments, Compute, Coverages, ExperimentError, Hunts};
 
 /// The experiment. Its TOML is `experiment.toml` in the experiment's folder.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -48,23 +50,32 @@ impl TryFrom<PlanFile> for Plan {
             _ if file.planted.is_some() => return Err("an experiment with plants has no plan of this type"),
             (Some(settings), None, None, None) => Runs::Hunts(Hunts { settings, defects: file.defect }),
             (None, Some(settings), None, None) => Runs::Coverage(Coverages { settings }),
-            (None, None, Some(baseline), Some(measure_limit)) => {
-                Runs::Campaigns(Campaigns { baseline, measure_limit, triage: file.triage, settings: file.settings })
-            }
+            (None, None, Some(baseline), Some(measure_limit)) => Runs::Campaigns(Campaigns {
+                baseline,
+                measure_limit,
+                triage: file.triage,
+                settings: file.settings.into(),
+            }),
             _ => return Err("a plan has [hunt], or [coverage], or `baseline` and `measure-limit`"),
         };
+        let arms = arms.into_iter().map(Into::into).collect();
         Ok(Plan { title, reproduces, compute, scale, seed, repeats, arms, runs })
     }
 }
 
 impl From<Plan> for PlanFile {
     fn from(plan: Plan) -> PlanFile {
-        let Plan { title, reproduces, compute, scale, seed, repeats, arms: arm, runs } = plan;
+        let Plan { title, reproduces, compute, scale, seed, repeats, arms, runs } = plan;
+        let arm = arms.into_iter().map(Into::into).collect();
         let file = PlanFile { title, reproduces, compute, scale, seed, repeats, arm, ..PlanFile::default() };
         match runs {
-            Runs::Campaigns(Campaigns { baseline, measure_limit, triage, settings }) => {
-                PlanFile { baseline: Some(baseline), measure_limit: Some(measure_limit), triage, settings, ..file }
-            }
+            Runs::Campaigns(Campaigns { baseline, measure_limit, triage, settings }) => PlanFile {
+                baseline: Some(baseline),
+                measure_limit: Some(measure_limit),
+                triage,
+                settings: settings.into(),
+                ..file
+            },
             Runs::Coverage(Coverages { settings }) => PlanFile { coverage: Some(settings), ..file },
             Runs::Hunts(Hunts { settings, defects }) => PlanFile { hunt: Some(settings), defect: defects, ..file },
         }
@@ -84,7 +95,9 @@ impl Plan {
     /// All runs (a union of arms has none), repeat by repeat, so that whoever stops early has complete repeats to compare.
     pub fn tasks(&self) -> impl Iterator<Item = Task<'_>> {
         let defects = if let Runs::Hunts(hunts) = &self.runs { hunts.defects.as_slice() } else { &[] };
-        experiments::plan::tasks(&self.arms, defects, self.repeats)
+        let arms = self.arms.iter().filter(|arm| arm.union.is_empty());
+        let order = experiments::plan::order(arms, defects, self.repeats);
+        order.enumerate().map(|(index, (arm, defect, repeat))| Task { index, arm, defect, repeat })
     }
 
     /// The task with this index.
@@ -132,7 +145,7 @@ impl Spec {
     /// # Errors
     /// [`ExperimentError::NoScale`]; [`ExperimentError::Config`] if an arm's settings are out of range or end no run.
     pub fn plan(&self, scale: &str) -> Result<Plan, ExperimentError> {
-        let plan = self.keys_at(scale)?.plan();
+        let plan = experiments::Spec::from(self.clone()).keys_at(scale)?.plan();
         plan.check()?;
         Plan::of(plan)
     }

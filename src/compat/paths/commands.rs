@@ -1,15 +1,30 @@
 //! The released paths of `commands`.
 
-pub use crate::commands::{args, cmd};
+/// The command line.
+pub mod args {
+    pub use crate::commands::args::*;
+    pub use crate::compat::command_line::cli::{Cli, Verb};
+}
 
-/// The work of the subcommands.
+/// The subcommands.
+pub mod cmd {
+    pub use crate::commands::cmd::*;
+
+    /// `fuzz`.
+    pub mod fuzz {
+        pub use crate::compat::command_line::fuzz::{FuzzArgs, run};
+    }
+}
+
+/// The work of each subcommand.
 pub mod job {
     pub use crate::commands::job::*;
 
-    /// A triage.
+    /// `triage`.
     pub mod triage {
         pub use crate::commands::job::triage::*;
         pub use crate::compat::defects::job::{pages, run};
+        pub use crate::compat::run::config::usual_settings;
     }
 }
 

@@ -1,15 +1,27 @@
 //! The released paths of `fuzzing`.
 
-pub use crate::fuzzing::{search, status};
+pub use crate::fuzzing::status;
+
+/// NSGA-II, the single-objective baseline and the archive of elites.
+pub mod search {
+    pub use crate::compat::run::variant::{
+        CoverageObjective, Crowding, Strategy, TimeObjective, UnknownVariant, Variant,
+    };
+    pub use crate::fuzzing::search::*;
+}
 
 /// The search loop.
 pub mod campaign {
     pub use crate::compat::defects::Confirmable;
+    pub use crate::compat::run::campaign::{Campaign, Setup, Source};
+    pub use crate::compat::run::examiner::{Confirm, Learn, Learned};
     pub use crate::fuzzing::campaign::*;
 }
 
 /// Everything that decides a run.
 pub mod config {
+    pub use crate::compat::run::config::Config;
+    pub use crate::compat::run::settings::Settings;
     pub use crate::fuzzing::config::*;
     pub use crate::support::duration::{self, DurationError, format_duration, parse_duration};
 }

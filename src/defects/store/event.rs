@@ -17,7 +17,6 @@ use crate::defects::reports::Culprit;
 use crate::defects::reports::Evidence;
 use crate::defects::reports::candidate::SearchResult;
 use crate::defects::reports::expenses::Expense;
-use crate::fuzzing::config::Config;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse, parse_lenient};
 use crate::smt::smtlib::printer::{PrintOptions, print};
@@ -54,16 +53,8 @@ pub(crate) struct Setting {
 }
 
 impl Setting {
-    /// What a run's configuration says of it.
-    pub(crate) fn of_run(config: &Config) -> Self {
-        let conditions = Conditions {
-            target: config.target.clone(),
-            reference: config.reference.clone(),
-            limit_seconds: config.limit.as_secs_f64(),
-            confirm_limit_seconds: config.confirm.limit.as_secs_f64(),
-            known: config.known.clone(),
-        };
-        let dialect = config.resolved.as_ref().map_or(Dialect::SmtLib26, |resolved| resolved.target_dialect);
+    /// On this machine, where nothing more is known of the solvers.
+    pub(crate) fn of(conditions: Conditions, dialect: Dialect) -> Self {
         Setting {
             conditions,
             builds: None,

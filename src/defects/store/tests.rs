@@ -9,7 +9,7 @@ use super::masking::hidden;
 use super::views::List;
 use super::*;
 use crate::defects::reports::Evidence;
-use crate::fuzzing::config::{Config, Settings};
+use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
 
@@ -29,7 +29,7 @@ fn script(atom: &str) -> Script {
 }
 
 fn empty(folder: &Path) -> Store {
-    Store::new(folder, Setting::of_run(&Config::resolve(Settings::default()).expect("defaults")))
+    Store::new(folder, RunConfig::resolve(RunOptions::default()).expect("defaults").store_setting())
 }
 
 fn witness(store: &mut Store, atom: &str, change: impl FnOnce(&mut Reduced)) -> usize {

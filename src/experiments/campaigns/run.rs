@@ -22,7 +22,7 @@ use crate::support::threads::thread_pool;
 pub(super) fn run(campaigns: &Campaigns, run: &TaskRun<'_>) -> anyhow::Result<()> {
     let task = run.task;
     if run.phase()? < Phase::Measuring {
-        let settings = campaigns.settings(task.arm, run.seed());
+        let settings = campaigns.options(task.arm, run.seed());
         ensure!(
             run.threads.get() == 1 || settings.budget.is_none(),
             "it has a `budget` of wall time, so more cores would favour it over the others: leave out --jobs"

@@ -53,11 +53,11 @@ impl Kind for Hunts {
     }
 
     fn state(&self, root: &Path, task: &Task<'_>) -> Result<TaskState, ExperimentError> {
-        Ok(HuntRun::new(root).state(self.config(task.arm)?.reducer.is_some(), task.defect)?)
+        Ok(HuntRun::new(root).state(self.config_of(task.arm)?.reducer.is_some(), task.defect)?)
     }
 
     fn estimate(&self, _: &Plan, task: &Task<'_>, _: &TaskState) -> Result<Estimate, ExperimentError> {
-        let config = self.config(task.arm)?;
+        let config = self.config_of(task.arm)?;
         let limit = config.limit.as_secs_f64();
         // Guesses: most instances are decided in a tenth of the limit, and a reducer after the hunt takes all that it may.
         let measurement = config.reducer.map_or(0.0, |_| MOST_LIMITS * limit);

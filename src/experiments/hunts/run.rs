@@ -47,7 +47,7 @@ impl<'a> AfterHunt<'a> {
 /// Hunts until the defect is found, in a folder that no other process works in. One that was stopped before is begun
 /// again; one that compares solvers, which may take hours, goes on.
 pub(super) fn run(hunts: &Hunts, task: &TaskRun<'_>) -> anyhow::Result<()> {
-    let (config, defect) = (hunts.config(task.task.arm)?, task.task.defect);
+    let (config, defect) = (hunts.config_of(task.task.arm)?, task.task.defect);
     // Before an hour of hunting.
     let reducer = config.reducer.as_ref().map(AfterHunt::of).transpose()?;
     let _alone = RunDirectory::claim(&task.root())?;
@@ -91,11 +91,11 @@ pub(super) fn run(hunts: &Hunts, task: &TaskRun<'_>) -> anyhow::Result<()> {
 /// A hunt that came to its end in another arm, and would be the same here: only what comes after it differs.
 fn same_hunt(hunts: &Hunts, folder: &ExperimentFolder, task: Task<'_>) -> anyhow::Result<Option<HuntRun>> {
     let (arm, repeat) = (task.arm, task.repeat);
-    let Some(defect) = task.defect.filter(|_| hunts.reduces(arm)) else { return Ok(None) };
+    let Some(defect) = task.defect.filter(|_| hunts.has_reducer(arm)) else { return Ok(None) };
     for other in folder.plan.tasks() {
         let is_same = other.defect.is_some_and(|other| other.name == defect.name) && other.repeat == repeat;
-        if is_same && other.arm.name != arm.name && hunts.hunt_alike(other.arm, arm) {
-            let run = HuntRun::new(&folder.run(&other));
+        if is_same && other.arm.name != arm.name && hunts.are_alike(other.arm, arm) {
+            let run = HuntRun::new(&folder.run_of(&other));
             if run.outcome()?.is_some() {
                 return Ok(Some(run));
             }

@@ -26,7 +26,7 @@ fn a_grid_is_an_arm_for_each_pair_before_the_others() {
 fn an_arm_wins_over_the_scale_and_the_scale_over_the_experiment() {
     let plan = read(SPEC).unwrap();
     let hunts: &Hunts = plan.kind_as().unwrap();
-    let config = |arm: usize| hunts.config(&plan.arms[arm]).unwrap();
+    let config = |arm: usize| hunts.config_of(&plan.arms[arm]).unwrap();
     let (grid, both) = (config(0), config(2));
     assert_eq!((grid.bounds, both.bounds), (Bounds { depth: 4, assertions: 16 }, Bounds { depth: 7, assertions: 64 }));
     assert_eq!((grid.limit.as_secs(), both.limit.as_secs(), both.instances), (1, 2, 5));
@@ -62,7 +62,7 @@ fn a_command_is_a_text_or_words_and_a_path_starts_at_the_specification() {
         let again: Plan = toml::from_str(&toml::to_string_pretty(&plan).unwrap()).unwrap();
         assert_eq!(again, plan);
         let hunts: &Hunts = plan.kind_as().unwrap();
-        let reducer = hunts.config(&plan.arms[2]).unwrap().reducer;
+        let reducer = hunts.config_of(&plan.arms[2]).unwrap().reducer;
         let Some(ReducerChoice::Command(words)) = reducer else { panic!("{reducer:?}") };
         words
     };
@@ -86,7 +86,7 @@ fn fresh_formulas_need_no_seeds_and_are_shaped_by_the_plan() {
     let again: Plan = toml::from_str(&toml::to_string_pretty(&plan).unwrap()).unwrap();
     assert_eq!(again, plan);
     let hunts: &Hunts = plan.kind_as().unwrap();
-    let config = hunts.config(&plan.arms[0]).unwrap();
+    let config = hunts.config_of(&plan.arms[0]).unwrap();
     assert_eq!((config.preset.name, config.formulas.references, config.formulas.max_width), ("qf-abv", 2, 8));
     assert_eq!(config.reducer, Some(ReducerChoice::Strategy(Strategy::DeltaSmt)));
     assert_eq!(hunts.defects[0].trusted.len(), 3);
@@ -110,7 +110,7 @@ fn solvers_are_compared_on_fresh_formulas_or_hunt_for_defects() {
     let names: Vec<String> = plan.tasks().map(|task| task.to_string()).collect();
     assert_eq!(names, ["a/001", "b/001", "a/002", "b/002"]);
     let hunts: &Hunts = plan.kind_as().unwrap();
-    let config = |arm: usize| hunts.config(&plan.arms[arm]).unwrap();
+    let config = |arm: usize| hunts.config_of(&plan.arms[arm]).unwrap();
     assert_eq!((config(0).preset.name, config(1).preset.name), ("qf-abv", "qf-bv"));
     assert_eq!((config(0).formulas.max_width, config(1).formulas.max_width), (9, 16));
     assert_eq!(config(1).solvers.len(), 2);

@@ -54,7 +54,7 @@ fn searches<'a>(planted: &Planted, folder: &'a ExperimentFolder) -> Result<Table
         let mut trials =
             Trials { arm: set.to_owned(), search: search.unwrap_or_default().to_owned(), runs: Vec::new() };
         for task in plan.tasks().filter(|task| std::ptr::eq(task.arm, arm)) {
-            let Some(found) = read_json::<Vec<f64>>(&folder.run(&task).join(names::FOUND))? else { continue };
+            let Some(found) = read_json::<Vec<f64>>(&folder.run_of(&task).join(names::FOUND))? else { continue };
             let numbers =
                 [u64::from(task.repeat), plan.seed_of(task.repeat), found.len() as u64].map(|it| it.to_string());
             let first = found.first().map(f64::to_string).unwrap_or_default();

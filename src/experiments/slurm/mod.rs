@@ -212,7 +212,7 @@ impl Slurm {
 ///
 /// # Errors
 /// [`ExperimentError::Slurm`] if Slurm does not answer for minutes; [`ExperimentError::Record`].
-pub fn wait(
+pub(crate) fn wait(
     folder: &ExperimentFolder,
     interrupt: &Interrupt,
     watch: &mut dyn FnMut(&Overview<'_>),

@@ -48,12 +48,12 @@ impl<'a> Answered<'a> {
         let plan = &folder.plan;
         let (mut solvers, mut runs): (Vec<SolverSpec>, Vec<(Task<'a>, Outcome)>) = (Vec::new(), Vec::new());
         for arm in &plan.arms {
-            let further = hunts.config(arm)?.solvers.into_iter().filter(|solver| !solvers.contains(solver));
+            let further = hunts.config_of(arm)?.solvers.into_iter().filter(|solver| !solvers.contains(solver));
             solvers.extend(further.collect::<Vec<_>>());
         }
         for task in plan.tasks() {
-            if folder.state(&task)?.phase == Phase::Finished
-                && let Some(outcome) = HuntRun::new(&folder.run(&task)).outcome()?
+            if folder.state_of(&task)?.phase == Phase::Finished
+                && let Some(outcome) = HuntRun::new(&folder.run_of(&task)).outcome()?
             {
                 runs.push((task, outcome));
             }

@@ -8,16 +8,16 @@ use crate::experiments::{Arm, Campaigns, ExperimentError, ExperimentFolder, Phas
 
 /// The finished runs of one arm.
 #[derive(Clone, Debug)]
-pub struct ArmRuns<'a> {
+pub(crate) struct ArmRuns<'a> {
     /// The arm.
-    pub arm: &'a Arm,
+    pub(crate) arm: &'a Arm,
     /// Its runs: the repeat, the run directory, the numbers.
-    pub runs: Vec<(u32, PathBuf, RunMeasures)>,
+    pub(crate) runs: Vec<(u32, PathBuf, RunMeasures)>,
 }
 
 impl ArmRuns<'_> {
     /// The values of a measure, one for each run that measured it.
-    pub fn values(&self, measure: &Measure) -> Vec<f64> {
+    pub(crate) fn values(&self, measure: &Measure) -> Vec<f64> {
         self.runs.iter().filter_map(|(_, _, run)| (measure.of)(run)).collect()
     }
 }
@@ -42,8 +42,8 @@ impl<'a> Collected<'a> {
         let plan = &folder.plan;
         let mut arms: Vec<ArmRuns<'_>> = plan.arms.iter().map(|arm| ArmRuns { arm, runs: Vec::new() }).collect();
         for task in plan.tasks() {
-            if folder.state(&task)?.phase == Phase::Finished {
-                let root = folder.run(&task);
+            if folder.state_of(&task)?.phase == Phase::Finished {
+                let root = folder.run_of(&task);
                 let measures = RunMeasures::read(&root)?;
                 if let Some(own) = arms.iter_mut().find(|each| each.arm.name == task.arm.name) {
                     own.runs.push((task.repeat, root, measures));

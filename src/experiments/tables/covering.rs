@@ -50,10 +50,10 @@ impl<'a> Covering<'a> {
         let mut own: BTreeMap<(&str, u32), Sum> = BTreeMap::new();
         let mut first: Option<(String, u64)> = None;
         for task in plan.tasks() {
-            if folder.state(&task)?.phase != Phase::Finished {
+            if folder.state_of(&task)?.phase != Phase::Finished {
                 continue;
             }
-            let root = folder.run(&task);
+            let root = folder.run_of(&task);
             let (measured, covered) = finished(&root)?;
             let basis = (measured.progress.seeds.clone(), covered.fingerprint());
             if *first.get_or_insert_with(|| basis.clone()) != basis {

@@ -62,10 +62,10 @@ impl<'a> Hunted<'a> {
         let plan = &folder.plan;
         let mut runs = Vec::new();
         for task in plan.tasks() {
-            if folder.state(&task)?.phase != Phase::Finished {
+            if folder.state_of(&task)?.phase != Phase::Finished {
                 continue;
             }
-            let (run, config) = (HuntRun::new(&folder.run(&task)), hunts.config(task.arm)?);
+            let (run, config) = (HuntRun::new(&folder.run_of(&task)), hunts.config_of(task.arm)?);
             if let (Some(outcome), Some(defect)) = (run.outcome()?, task.defect) {
                 let reduced = run.external_outcome()?;
                 let found = outcome.first(defect.kind).is_some();

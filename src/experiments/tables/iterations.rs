@@ -102,7 +102,7 @@ pub(super) fn tables(hunted: &Hunted<'_>) -> [Table; 2] {
 
 fn note(hunted: &Hunted<'_>) -> String {
     let first = hunted.plan.arms.iter().find(|arm| bounds(arm).is_some());
-    let config = first.and_then(|arm| hunted.hunts.config(arm).ok());
+    let config = first.and_then(|arm| hunted.hunts.config_of(arm).ok());
     let sizes = config.map_or(String::new(), |config| {
         let (instances, limit) = (config.instances, format_duration(config.limit));
         format!(" within at most {instances} instances, {limit} of CPU time each")

@@ -20,8 +20,7 @@ mod solved;
 
 use std::path::{Path, PathBuf};
 
-pub use collect::ArmRuns;
-pub(crate) use collect::Collected;
+pub(crate) use collect::{ArmRuns, Collected};
 pub use layout::{Format, Table};
 pub use measure::{MEASURES, Measure, TRIAGE_MEASURES};
 

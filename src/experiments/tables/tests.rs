@@ -54,7 +54,7 @@ fn hunts_are_tabulated_from_what_they_recorded() {
     let scratch = tempfile::tempdir().unwrap();
     let plan: Plan = toml::from_str(PLAN).unwrap();
     let folder = ExperimentFolder::begin(&scratch.path().join("e"), plan).unwrap();
-    let root = |run: &str| folder.run(&folder.plan.named(run).unwrap());
+    let root = |run: &str| folder.run_of(&folder.plan.named(run).unwrap());
     for (run, instances, found) in [
         ("small/d/001", 4, true),
         ("small/d/002", 8, true),
@@ -102,7 +102,7 @@ fn reducers_are_tabulated_as_in_table_3() {
     let scratch = tempfile::tempdir().unwrap();
     let plan: Plan = toml::from_str(DELTAS).unwrap();
     let folder = ExperimentFolder::begin(&scratch.path().join("e"), plan).unwrap();
-    let root = |run: &str| folder.run(&folder.plan.named(run).unwrap());
+    let root = |run: &str| folder.run_of(&folder.plan.named(run).unwrap());
     for (repeat, found) in [Some((10, 10)), Some((20, 20)), None].into_iter().enumerate() {
         for arm in ["ours", "theirs"] {
             write(&root(&format!("{arm}/d/{:03}", repeat + 1)), 3, found);
@@ -168,7 +168,7 @@ fn solvers_are_compared_beside_those_of_the_paper() {
         let accused = [(Kind::RefutationUnsoundness, 2), (Kind::SolutionUnsoundness, 1), (Kind::InvalidModel, 4)];
         outcome.tally.accused.insert(tactic.clone(), counts(accused));
         outcome.tally.accused.insert(z3.clone(), counts([(Kind::Disagreement, 1)]));
-        let run = HuntRun::new(&folder.run(&folder.plan.named(run).unwrap()));
+        let run = HuntRun::new(&folder.run_of(&folder.plan.named(run).unwrap()));
         fs::create_dir_all(run.hunt()).unwrap();
         fs::write(run.hunt().join(hunt_names::HUNT), serde_json::to_string(&outcome).unwrap()).unwrap();
     }

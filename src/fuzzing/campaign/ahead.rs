@@ -3,32 +3,17 @@
 //! They depend on the seed and on what is known, not on selection. A guess that turns out wrong costs only idle time: each
 //! generation is bred as if nothing had been evaluated ahead.
 
-use std::collections::VecDeque;
 use std::sync::Arc;
 
+use super::breeding;
+use super::run::Campaign;
 use super::workers::Order;
-use super::{Campaign, breeding};
 use crate::solvers::evaluate::individual::Individual;
 
 /// Generations that are offered for each job beside the first: enough for the time of a reduction.
 const GENERATIONS_PER_JOB: u32 = 24;
 /// Generations that are offered at most.
 const MOST_GENERATIONS: u32 = 96;
-
-/// What is offered.
-#[derive(Debug, Default)]
-pub(super) struct Ahead {
-    /// By generation, without a gap.
-    generations: VecDeque<(u32, Vec<Order>)>,
-    /// How many patterns were known when they were made.
-    patterns: usize,
-}
-
-impl Ahead {
-    pub(super) fn orders(&self) -> impl Iterator<Item = &Order> {
-        self.generations.iter().flat_map(|(_, orders)| orders)
-    }
-}
 
 impl Campaign<'_> {
     pub(super) fn order(&self, individual: Arc<Individual>) -> Order {
@@ -40,12 +25,8 @@ impl Campaign<'_> {
         let (now, config) = (self.state.next_generation(), self.setup.config);
         let spare_jobs = u32::try_from(self.setup.pool.current_num_threads() - 1).unwrap_or(u32::MAX);
         // What a schedule makes depends on the generation before.
-        let depth = self
-            .recorder
-            .screening()
-            .ladder
-            .filter(|_| self.state.schedule.is_none())
-            .map_or(0, |_| spare_jobs.saturating_mul(GENERATIONS_PER_JOB));
+        let looks_ahead = config.ladder && self.state.schedule.is_none();
+        let depth = if looks_ahead { spare_jobs.saturating_mul(GENERATIONS_PER_JOB) } else { 0 };
         let left = config.stop.evaluations.map(|most| most.saturating_sub(self.state.next_id.into()));
         let left = left.map_or(u64::MAX, |left| left.div_ceil(config.population.into()));
         let last = (now + left.min(depth.min(MOST_GENERATIONS).into()) as u32)
@@ -54,7 +35,7 @@ impl Campaign<'_> {
         let is_current = std::mem::replace(&mut self.ahead.patterns, patterns) == patterns;
         self.ahead.generations.retain(|(generation, _)| is_current && *generation > now);
         for generation in self.ahead.generations.back().map_or(now, |(generation, _)| *generation) + 1..=last {
-            let fresh = breeding::immigrants_of(&self.setup, &self.state, generation);
+            let fresh = breeding::immigrants_of(&self.setup, &self.preset, &self.state, generation);
             let orders = fresh.into_iter().map(|individual| self.order(individual)).collect();
             self.ahead.generations.push_back((generation, orders));
         }

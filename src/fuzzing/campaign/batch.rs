@@ -4,16 +4,20 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Instant;
 
+use super::error::CampaignError;
 use super::population::Known;
+use super::run::Campaign;
+use super::setup::Source;
+use super::stopping::StopReason;
 use super::workers::{Order, Outcome, Workers};
-use super::{Campaign, CampaignError, EvaluateError, Source, StopReason};
 use crate::defects::oracle::candidate::{Failing, candidate};
+use crate::fuzzing::config::CoverageMode;
 use crate::fuzzing::record::format::{EvaluationRow, Place};
 use crate::fuzzing::record::{Climbed, Recorded};
-use crate::fuzzing::search::CoverageObjective;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::solvers::coverage::reward;
+use crate::solvers::evaluate::EvaluateError;
 use crate::solvers::evaluate::individual::{Evaluated, Individual, Observation, Screened};
 use crate::support::storage::RecordError;
 
@@ -41,7 +45,7 @@ impl Campaign<'_> {
                 Some((recorded, climbed)) => {
                     let limit = self.setup.config.limit;
                     let evaluated = Evaluated::new(Arc::clone(individual), recorded.observation, limit);
-                    self.note(&mut batch, (evaluated, climbed), recorded.trace_lines)?;
+                    self.note(&mut batch, evaluated, climbed, recorded.trace_lines)?;
                 }
                 None => unknown.push(self.order(Arc::clone(individual))),
             }
@@ -137,7 +141,7 @@ impl Campaign<'_> {
         };
         let trace_lines = observation.trace.as_ref().map(|trace| trace.len());
         let evaluated = Evaluated::new(individual, observation, self.setup.config.limit);
-        self.note(batch, (evaluated, Climbed { work, reference, behaviour }), trace_lines)
+        self.note(batch, evaluated, Climbed { work, reference, behaviour }, trace_lines)
     }
 
     /// Whether the budget of solver time is used up by finished generations and this one.
@@ -151,10 +155,11 @@ impl Campaign<'_> {
     fn note(
         &mut self,
         batch: &mut Batch,
-        (evaluated, climbed): (Evaluated, Climbed),
+        evaluated: Evaluated,
+        climbed: Climbed,
         trace_lines: Option<u64>,
     ) -> Result<(), CampaignError> {
-        let known = Known { evaluated: Arc::new(evaluated), trace_lines, behaviour: climbed.behaviour.clone() };
+        let known = Known::new(evaluated, trace_lines, climbed.behaviour.clone());
         let evaluated = &*known.evaluated;
         // What cannot be written in the target's dialect was rejected on that ground.
         let text = printer::print(&evaluated.individual.script, self.setup.dialect, &PrintOptions::default());
@@ -163,10 +168,10 @@ impl Campaign<'_> {
         let row = EvaluationRow::new(evaluated, text.len() as u64, trace_lines, place);
         let (spent, answered_by) = (self.clock.spent(), climbed.reference);
         self.recorder.climbed(evaluated, climbed, &row, spent)?;
-        let (limit, observed) = (self.setup.config.limit, &evaluated.observation);
-        let gives_up = self.recorder.screening().unknown_counts
-            && candidate(&observed.target, &observed.reference, limit) == Some(Failing::GivesUp);
-        if evaluated.valid && (gives_up || known.is_slow((limit, self.state.slow_after))) {
+        let (config, observed) = (self.setup.config, &evaluated.observation);
+        let gives_up = config.screening.is_some_and(|it| it.unknown_counts)
+            && candidate(&observed.target, &observed.reference, config.limit) == Some(Failing::GivesUp);
+        if evaluated.valid && (gives_up || known.is_slow(config)) {
             self.save_candidate(evaluated, text, answered_by)?;
             self.state.totals.candidates += 1;
             self.shown.candidates += 1;
@@ -181,8 +186,7 @@ impl Campaign<'_> {
     fn score_now(&self, evaluated: &Evaluated) -> Option<f64> {
         let counts = evaluated.observation.coverage.as_ref().filter(|_| evaluated.valid)?;
         let config = self.setup.config;
-        let by_rarity = config.variant.coverage_objective() == Some(CoverageObjective::Rarity);
-        (config.coverage_mode == crate::fuzzing::config::CoverageMode::Snapshot && !by_rarity)
-            .then(|| reward(counts, &self.state.archive, super::selection::reward_mode(config)))
+        (config.coverage_mode == CoverageMode::Snapshot && !config.variant.scores_rarity())
+            .then(|| reward(counts, &self.state.archive, config.coverage_mode.reward()))
     }
 }

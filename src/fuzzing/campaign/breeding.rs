@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
-use super::Setup;
-use super::population::State;
+use super::preset::Preset;
+use super::setup::Setup;
 use super::sources::{Bred, Fresh, Generation, ScriptSource};
+use super::state::State;
 use crate::smt::generator::STRINGS;
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::solvers::evaluate::individual::{Individual, IndividualId, Origin};
@@ -14,32 +15,38 @@ const NEUTRALISE: &str = "neutralise";
 const SPARE_SLOTS: u32 = 16;
 
 /// The next generation: nobody that the run has seen, each with its own number, in slot order.
-pub(super) fn generation(setup: &Setup<'_>, state: &State) -> Vec<Arc<Individual>> {
-    let mut next = Generation { setup, state, number: state.next_generation(), bred: Vec::new() };
+pub(crate) fn generation(setup: &Setup<'_>, preset: &Preset<'_>, state: &State) -> Vec<Arc<Individual>> {
+    let mut next =
+        Generation { setup, state, scheduler: preset.scheduler, number: state.next_generation(), bred: Vec::new() };
     if state.population.is_empty() && state.schedule.is_none() {
-        begin(&mut next);
+        begin(&mut next, preset.beginners);
     } else {
-        fill(&mut next, |_| true);
+        fill(&mut next, preset, |_| true);
     }
-    let bred = individuals(std::mem::take(&mut next.bred), setup, state, next.number);
-    if !bred.is_empty() || !state.preset.adapts {
+    let bred = individuals(&mut next);
+    if !bred.is_empty() || !preset.adapts {
         return bred;
     }
     // The few scripts of a tiny population may all be known ones, and that does not mean that nothing new can be bred.
     Fresh.fill(&mut next, 0..SPARE_SLOTS);
-    individuals(next.bred, setup, state, next.number)
+    individuals(&mut next)
 }
 
 /// The fresh scripts that a later generation will have, unless more is known by then. Their numbers are not the final ones.
-pub(super) fn immigrants_of(setup: &Setup<'_>, state: &State, number: u32) -> Vec<Arc<Individual>> {
-    let mut later = Generation { setup, state, number, bred: Vec::new() };
-    fill(&mut later, |source| source.is_independent());
-    individuals(later.bred, setup, state, number)
+pub(super) fn immigrants_of(
+    setup: &Setup<'_>,
+    preset: &Preset<'_>,
+    state: &State,
+    number: u32,
+) -> Vec<Arc<Individual>> {
+    let mut later = Generation { setup, state, scheduler: preset.scheduler, number, bred: Vec::new() };
+    fill(&mut later, preset, |source| source.is_independent());
+    individuals(&mut later)
 }
 
-fn fill(generation: &mut Generation<'_>, is_asked: impl Fn(&dyn ScriptSource) -> bool) {
+fn fill(generation: &mut Generation<'_>, preset: &Preset<'_>, is_asked: impl Fn(&dyn ScriptSource) -> bool) {
     let state = generation.state;
-    for (&(source, _), slots) in state.preset.sources.iter().zip(state.shares.slots()) {
+    for (&(source, _), slots) in preset.sources.iter().zip(state.shares.slots()) {
         if is_asked(source) {
             source.fill(generation, slots);
         }
@@ -47,19 +54,21 @@ fn fill(generation: &mut Generation<'_>, is_asked: impl Fn(&dyn ScriptSource) ->
 }
 
 /// The user's seeds in generation 0, then fresh scripts.
-fn begin(first: &mut Generation<'_>) {
+fn begin(first: &mut Generation<'_>, beginners: u32) {
     for (file, script) in first.setup.seeds {
         let slot = first.bred.len() as u32;
         if first.number == 0 && slot < first.setup.config.population {
             first.add(Bred { origin: Origin::Seed(file.clone()), ..Bred::new(slot, script.clone(), "") });
         }
     }
-    Fresh.fill(first, first.bred.len() as u32..first.state.preset.beginners);
+    Fresh.fill(first, first.bred.len() as u32..beginners);
 }
 
-fn individuals(bred: Vec<Bred>, setup: &Setup<'_>, state: &State, number: u32) -> Vec<Arc<Individual>> {
-    let bred = without_what_is_known(bred, setup, state, number);
-    let numbered = bred.into_iter().zip(state.next_id..).map(|(bred, id)| {
+/// Takes the scripts out of a generation, and numbers them.
+fn individuals(generation: &mut Generation<'_>) -> Vec<Arc<Individual>> {
+    remove_what_is_known(generation);
+    let number = generation.number;
+    let numbered = generation.bred.drain(..).zip(generation.state.next_id..).map(|(bred, id)| {
         Arc::new(Individual {
             id: IndividualId(id),
             generation: number,
@@ -76,23 +85,22 @@ fn individuals(bred: Vec<Bred>, setup: &Setup<'_>, state: &State, number: u32) -
     numbered.collect()
 }
 
-/// The scripts as they are evaluated: nearly all without what is known. One that is like another then stays out.
-fn without_what_is_known(bred: Vec<Bred>, setup: &Setup<'_>, state: &State, generation: u32) -> Vec<Bred> {
+/// Takes what is known out of nearly all scripts. One that is like another then stays out.
+fn remove_what_is_known(generation: &mut Generation<'_>) {
+    let Generation { setup, state, number, .. } = *generation;
     if state.knowledge.size() == 0 {
-        return bred;
+        return;
     }
-    let mut kept = Generation { setup, state, number: generation, bred: Vec::with_capacity(bred.len()) };
-    for mut each in bred {
+    for mut each in std::mem::take(&mut generation.bred) {
         // Outside of strings a theory has few operators, and without one of them it is another theory.
         let stays = state.schedule.is_some() && each.operator != STRINGS;
-        if !stays && let Some(script) = state.knowledge.without(setup, generation, each.slot, &each.script) {
+        if !stays && let Some(script) = state.knowledge.without(setup, number, each.slot, &each.script) {
             each.fingerprint = canonical_hash(&script);
             each.script = script;
             if state.schedule.is_none() {
                 NEUTRALISE.clone_into(&mut each.operator);
             }
         }
-        kept.add(each);
+        generation.add(each);
     }
-    kept.bred
 }

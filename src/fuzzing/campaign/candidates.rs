@@ -1,8 +1,10 @@
 //! A candidate goes into the run's defect store as soon as its evaluation ends.
 
-use super::{Campaign, CampaignError, Source};
+use super::error::CampaignError;
+use super::run::Campaign;
+use super::setup::Source;
 use crate::defects::reports::candidate::{SearchResult, SearchRun};
-use crate::defects::store::{Candidate, Examine, Setting, Stored, import};
+use crate::defects::store::{Candidate, Setting, Stored, import};
 use crate::fuzzing::record::copy_candidates;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Evaluated;
@@ -24,8 +26,11 @@ impl Campaign<'_> {
         {
             copy_candidates(&log.root(), directory)?;
         }
-        let own = || Setting { dialect: self.setup.dialect, ..Setting::of_run(self.setup.config) };
-        self.store = import::of_run(directory.root(), &self.examiner.map_or_else(own, Examine::setting))?;
+        let setting = match self.setup.source {
+            Source::Solvers { examiner, .. } => examiner.solvers.setting(),
+            Source::Replay(_) => Setting { dialect: self.setup.dialect, ..self.setup.config.store_setting() },
+        };
+        self.store = import::of_run(directory.root(), &setting)?;
         Ok(self.folders.update_candidates(&mut self.store)?)
     }
 
@@ -36,12 +41,12 @@ impl Campaign<'_> {
         text: String,
         reference: usize,
     ) -> Result<(), CampaignError> {
-        let (config, screening) = (self.setup.config, self.recorder.screening());
+        let config = self.setup.config;
         let (individual, observed) = (&evaluated.individual, &evaluated.observation);
-        let further = reference.checked_sub(1).and_then(|index| screening.further_references.get(index));
+        let further = reference.checked_sub(1).and_then(|index| config.further_references.get(index));
         let search = SearchResult {
             generation: individual.generation,
-            limit_seconds: match screening.ladder {
+            limit_seconds: match config.rungs() {
                 // Its limit of work may have ended the run earlier.
                 Some(rungs) => rungs.last.as_secs_f64().min((observed.target.cpu_seconds * 1e3).floor() / 1e3),
                 None => config.limit.as_secs_f64(),

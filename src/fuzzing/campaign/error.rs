@@ -20,3 +20,15 @@ pub enum CampaignError {
     #[error("the checkpoint does not fit the record: {0}")]
     Checkpoint(String),
 }
+
+impl CampaignError {
+    /// The error as the cause that it is, which the exit code depends on.
+    pub(crate) fn into_cause(self) -> anyhow::Error {
+        match self {
+            CampaignError::Record(error) => error.into(),
+            CampaignError::Evaluate(error) => error.into(),
+            CampaignError::Oracle(error) => error.into(),
+            error @ CampaignError::Checkpoint(_) => error.into(),
+        }
+    }
+}

@@ -2,8 +2,10 @@
 
 use std::time::{Duration, Instant};
 
-use super::released::Released;
-use super::{Campaign, CampaignError, Source, StopReason};
+use super::error::CampaignError;
+use super::run::Campaign;
+use super::setup::{Examiner, Source};
+use super::stopping::StopReason;
 use crate::defects::store::Store;
 use crate::defects::store::{self, Examine, Plan, Searched, Stage, Step, Told, advance, is_pending};
 use crate::smt::smtlib::printer::assertions_in_brief;
@@ -35,21 +37,11 @@ struct Examining {
     ending: Option<StopReason>,
 }
 
-impl<'a> Campaign<'a> {
-    /// Lets these solvers examine the candidates, in place of the `learn` and `confirm` of its source.
-    pub(crate) fn examined_by(self, examiner: &'a dyn Examine) -> Self {
-        Campaign { examiner: Some(examiner), ..self }
-    }
-
+impl Campaign<'_> {
     /// Examines candidates before the next generation, or after the last one if `ending` says why the search is over.
     pub(super) fn examine(&mut self, ending: Option<StopReason>) -> Result<(), CampaignError> {
-        let Source::Solvers { learn, confirm, .. } = self.setup.source else { return Ok(()) };
-        let config = self.setup.config;
-        let released = Released { learn: learn.filter(|_| config.learn), confirm, config, dialect: self.setup.dialect };
-        let (examiner, learns, confirms) = match self.examiner {
-            Some(examiner) => (examiner, config.learn, config.confirm.enabled),
-            None => (&released as &dyn Examine, released.learn.is_some(), confirm.is_some()),
-        };
+        let Source::Solvers { examiner, .. } = self.setup.source else { return Ok(()) };
+        let Examiner { solvers: examiner, learns, confirms } = examiner;
         let learns = learns && ending.is_none();
         // A generation that is recorded, if only a part of it, was bred without anything new.
         if !(learns || confirms) || (ending.is_none() && self.is_next_begun()) {

@@ -2,6 +2,7 @@
 
 use crate::fuzzing::search::Measured;
 use crate::smt::smtlib::script::Script;
+use crate::solvers::solver::answer::Answer;
 
 /// An evaluated script.
 #[derive(Clone, Copy, Debug)]
@@ -13,18 +14,21 @@ pub struct Sample<'a> {
     pub measured: Measured,
     /// The target's count of work divided by the reference's; 0 where that was not measured.
     pub work_ratio: f64,
+    /// The target's answer.
+    pub answer: &'a Answer,
+    /// What the target did by its own counters: for each, a hash of its name and its order of magnitude. They are sorted, and
+    /// there are none where the search does not count work.
+    pub features: &'a [u16],
 }
 
 /// One objective, of which more is better. It must depend on the sample alone, or a run cannot be resumed as it was.
 pub type Feedback = fn(&Sample<'_>) -> f64;
 
-/// An objective that a program adds to those of a variant.
-#[derive(Clone, Debug)]
-pub(crate) struct Objective {
-    /// What the run records of it.
-    pub(crate) name: String,
-    pub(crate) feedback: Feedback,
-}
+/// An objective that sees each script once, in the order of their numbers, and may remember what it has seen.
+pub(super) type Stateful = Box<dyn FnMut(&Sample<'_>) -> f64>;
+
+/// The value of each objective.
+pub(crate) type Point = Vec<f64>;
 
 /// Eq. 1.
 pub(super) const RUNTIME_DIFFERENCE: Feedback = |it| it.measured.t_score;

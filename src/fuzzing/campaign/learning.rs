@@ -1,92 +1,21 @@
-//! What the search avoids: the patterns and the operators of causes that the defect store has.
+//! The search learns from the defect store what to avoid, and what to aim at.
 //!
 //! Patterns and the time that learning took decide what is selected, so each goes into `known.jsonl` with its generation, and is
 //! taken from there when the run is resumed or replayed. Operators decide only what is bred, which is recorded anyway.
 
 use std::collections::BTreeSet;
 
-use super::{Campaign, CampaignError, Setup, Source};
-use crate::defects::known::{self, Numbers, Pattern, PatternError, neutralised};
+use super::error::CampaignError;
+use super::knowledge::STREAM;
+use super::run::Campaign;
+use super::setup::Source;
 use crate::defects::oracle::OracleError;
-use crate::defects::store::Signature;
-use crate::defects::store::{Examine, Operators, Probing, probes, without_cause};
+use crate::defects::store::{Examine, Probing, probes};
 use crate::fuzzing::record::{Lesson, read_lessons};
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::Script;
-use crate::support::random::{chance, rng_for};
+use crate::support::random::rng_for;
 
-/// How likely a known pattern is taken out of a new script: some are left, for defects that need it beside something else.
-const TAKEN_OUT: f64 = 0.9;
-/// How likely what only resembles a known pattern is taken out, too, where known patterns are: it differs in literals, widths
-/// or other indices, and is most often the same defect.
-const RESEMBLANCES: f64 = 0.5;
 /// Time without a new witness gets a line when it reaches this share of all, so that a night has hundreds of such lines at most.
 const WORTH_A_LINE: f64 = 0.02;
-/// Makes the choice of what is taken out independent of what else is drawn for a slot.
-const STREAM: u64 = 0x6b6e_6f77_6e00;
-
-/// What a run knows of defects.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Knowledge {
-    /// All patterns, those that were known beforehand first.
-    pub(super) patterns: Vec<Pattern>,
-    pub(super) avoided: Vec<Operators>,
-    /// The operators of each reduced script.
-    reduced: BTreeSet<Operators>,
-    /// Further scripts for the next generation.
-    pub(super) probes: Vec<Script>,
-    /// CPU seconds of all lessons.
-    pub(super) seconds: f64,
-    /// All lessons of the run that is replayed; none before they were read.
-    replayed: Option<Vec<Lesson>>,
-}
-
-impl Knowledge {
-    pub(super) fn beforehand(patterns: Vec<Pattern>) -> Self {
-        Knowledge { patterns, ..Knowledge::default() }
-    }
-
-    /// Takes a lesson in.
-    pub(super) fn learn(&mut self, lesson: &Lesson) -> Result<(), PatternError> {
-        if let Some(text) = &lesson.pattern {
-            self.patterns.extend(known::read(text, "known.jsonl")?);
-        }
-        let reduced = lesson.core.as_ref().and_then(|text| parse(text, "", &ParseOptions::default()).ok());
-        self.reduced.extend(reduced.map(|it| Signature::of(&it).operators).filter(|it| !it.is_empty()));
-        self.seconds += lesson.solver_seconds;
-        Ok(())
-    }
-
-    /// How many patterns and causes are kept out.
-    pub(super) fn size(&self) -> usize {
-        self.patterns.len() + self.avoided.len() + self.reduced.len()
-    }
-
-    /// Whether a known pattern occurs in a script.
-    pub(super) fn occurs_in(&self, script: &Script) -> bool {
-        self.patterns.iter().any(|pattern| pattern.occurs(script))
-    }
-
-    /// Whether a script has a known pattern, or all operators of a reduced script.
-    pub(super) fn explains(&self, script: &Script) -> bool {
-        let operators = Signature::of(script).operators;
-        self.reduced.iter().any(|it| it.is_subset(&operators)) || self.occurs_in(script)
-    }
-
-    /// A new script as it is bred: without what is known, nearly always; `None` if it stays as it is.
-    pub(super) fn without(&self, setup: &Setup<'_>, generation: u32, slot: u32, script: &Script) -> Option<Script> {
-        let mut rng = rng_for(setup.config.seed ^ STREAM, generation, slot);
-        if !chance(&mut rng, TAKEN_OUT) {
-            return None;
-        }
-        let numbers = if chance(&mut rng, RESEMBLANCES) { Numbers::Any } else { Numbers::Same };
-        let without = neutralised(script, &self.patterns, numbers).map(|(without, _)| without);
-        // The user's seeds are run with all their operators.
-        let avoided = if generation == 0 { &[] } else { &self.avoided[..] };
-        let without = without_cause(without.as_ref().unwrap_or(script), avoided).or(without)?;
-        setup.fragment.admits(&without).is_ok().then_some(without)
-    }
-}
 
 impl Campaign<'_> {
     /// Takes in what the record says was learned before the next generation.
@@ -106,7 +35,7 @@ impl Campaign<'_> {
     /// Lets the next generation aim at the rewrites in which target and reference differ. The paper's variants do not.
     pub(super) fn aim(&mut self, examiner: &dyn Examine) -> Result<(), CampaignError> {
         let (setup, generation) = (self.setup, self.state.next_generation());
-        let share = self.state.preset.sources.iter().find_map(|(source, _)| source.probing_share());
+        let share = self.preset.sources.iter().find_map(|(source, _)| source.probing_share());
         if let Some(share) = share.filter(|_| generation > 0) {
             let searched = self.state.totals.charged_seconds - self.state.knowledge.seconds;
             let rng = &mut rng_for(setup.config.seed ^ STREAM, generation, u32::MAX);
@@ -179,7 +108,7 @@ impl Campaign<'_> {
         self.recorder.lessons().iter().filter(|lesson| lesson.pattern.is_some()).count() as u64
     }
 
-    pub(super) fn take_in(&mut self, lesson: &Lesson) -> Result<(), CampaignError> {
+    pub(crate) fn take_in(&mut self, lesson: &Lesson) -> Result<(), CampaignError> {
         self.recorder.lesson(lesson)?;
         let knowledge = &mut self.state.knowledge;
         knowledge.learn(lesson).map_err(|error| CampaignError::Checkpoint(error.to_string()))?;

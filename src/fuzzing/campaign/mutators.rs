@@ -1,7 +1,6 @@
 //! Which mutation operators a run breeds with.
 
-use crate::fuzzing::config::{Config, Mutators};
-use crate::fuzzing::search::Strategy;
+use crate::fuzzing::config::{Mutators, RunConfig};
 use crate::smt::operator::mutation::{MUTATORS, Mutator};
 use crate::smt::operator::stringfuzz::{STRINGBREAK, WITH_TRANSFORMERS};
 use crate::smt::operator::type_aware::{TypeAware, Way};
@@ -12,14 +11,14 @@ const FUZZCHICK: [&dyn Mutator; 1] = [&TypeAware::new(Way::Fuzzchick)];
 pub(super) const MIXED: [&dyn Mutator; 1] = [&TypeAware::new(Way::Mixed)];
 
 /// The operators to draw from: those of the variant, or the type-aware ones that the user wants in their place.
-pub(super) fn of(config: &Config) -> &'static [&'static dyn Mutator] {
+pub(super) fn of(config: &RunConfig) -> &'static [&'static dyn Mutator] {
     match config.mutators {
         Mutators::Typefuzz => &TYPEFUZZ,
         Mutators::Opfuzz => &OPFUZZ,
         Mutators::Fuzzchick => &FUZZCHICK,
         Mutators::Mixed => &MIXED,
-        Mutators::Variant if config.variant.strategy() == Strategy::SingleObjective => &STRINGBREAK,
-        Mutators::Variant if config.variant.uses_transformers() => &WITH_TRANSFORMERS,
+        Mutators::Variant if config.variant.is_stringfuzz() => &STRINGBREAK,
+        Mutators::Variant if config.variant.is_ours() => &WITH_TRANSFORMERS,
         Mutators::Variant => &MUTATORS,
     }
 }

@@ -3,78 +3,125 @@
 use super::feedback::{COVERAGE, Feedback, RUNTIME_DIFFERENCE, SIMPLICITY, TARGET_TIME, WORK_DIFFERENCE};
 use super::mutators::MIXED;
 use super::scheduler::{Crowded, Elites, Lineages, Nsga2, Scheduler, Slowest};
+use super::setup::Setup;
+use super::shares::Shares;
 use super::sources::{
     Children, Extended, Fresh, Immigrants, Mutants, Probes, ScriptSource, Smallest, Storm, Stringbreak, Theories,
 };
+use super::state::State;
 use crate::defects::store::MOST_PROBES;
-use crate::fuzzing::config::{Config, Screening};
-use crate::fuzzing::search::{Crowding, Strategy, TimeObjective, Variant};
+use crate::fuzzing::config::RunConfig;
+use crate::fuzzing::search::Variant;
 use crate::smt::operator::local::LOCAL;
 
-#[derive(Debug)]
-pub(super) struct Preset {
-    /// Each with its slots in a generation.
-    pub(super) sources: Vec<(&'static dyn ScriptSource, u32)>,
-    /// Whether a source's slots follow the new causes that it has yielded.
-    pub(super) adapts: bool,
-    pub(super) feedbacks: Vec<Feedback>,
-    pub(super) scheduler: &'static dyn Scheduler,
-    /// The fresh scripts that a search without a population begins with.
-    pub(super) beginners: u32,
-}
-
-/// The population size, and the slots of small scripts.
-type Sizes = (u32, u32);
-
-/// A variant that the released [`Variant`] cannot name. It has the generator, mutators and ladder of `diverse`.
-#[derive(Debug)]
-pub(crate) struct Named {
-    pub(crate) name: &'static str,
-    pub(crate) compares_work: bool,
-    /// It takes one part in so many of the small scripts that `diverse` takes.
-    pub(crate) small_one_in: u32,
-    preset: fn(Sizes) -> Preset,
-}
-
-const fn on_work(name: &'static str, preset: fn(Sizes) -> Preset) -> Named {
-    Named { name, compares_work: true, small_one_in: 4, preset }
-}
-
-pub(crate) const WORK: Named = on_work("work", work);
-
-pub(crate) const NAMED: &[Named] = &[
-    WORK,
-    on_work("work-no-difference", |sizes| Preset {
-        feedbacks: vec![COVERAGE, SIMPLICITY],
-        scheduler: &Lineages { needs_difference: false, ..LINEAGES },
-        ..work(sizes)
-    }),
-    on_work("work-no-coverage", |sizes| Preset { feedbacks: vec![WORK_DIFFERENCE, SIMPLICITY], ..work(sizes) }),
-    on_work("work-no-complexity", |sizes| Preset {
-        feedbacks: vec![WORK_DIFFERENCE, COVERAGE],
-        scheduler: &Lineages { per_complexity: false, ..LINEAGES },
-        ..work(sizes)
-    }),
-    on_work("work-no-crowding", |sizes| Preset {
-        scheduler: &Lineages { survival: Nsga2(Crowded::Never), ..LINEAGES },
-        ..work(sizes)
-    }),
-    on_work("work-no-probes", |sizes| {
-        let mut preset = work(sizes);
-        preset.sources.remove(0);
-        preset
-    }),
-    Named { name: "fresh", compares_work: false, small_one_in: 1, preset: |(size, _)| only(&Fresh, size) },
-    Named { name: "smallest", compares_work: false, small_one_in: 1, preset: |(size, _)| only(&Smallest, size) },
-];
-
+/// An added generator or mutator gets a slot for so many members of the population.
+const MEMBERS_PER_ADDED_SLOT: u32 = 4;
 /// For searches that have no other lead.
 const PROBES: Probes = Probes { share: 1.0 };
 const LINEAGES: Lineages =
     Lineages { survival: Nsga2(Crowded::Counters), needs_difference: true, per_complexity: true };
 
-fn work((size, small): Sizes) -> Preset {
-    let part = |share: f64| (f64::from(size) * share).ceil() as u32;
+pub(crate) struct Preset<'a> {
+    /// Each with its slots in a generation.
+    pub(super) sources: Vec<(&'a dyn ScriptSource, u32)>,
+    /// Whether a source's slots follow the new causes that it has yielded.
+    pub(super) adapts: bool,
+    feedbacks: Vec<Feedback>,
+    pub(super) scheduler: &'static dyn Scheduler,
+    /// The fresh scripts that a search without a population begins with.
+    pub(super) beginners: u32,
+}
+
+impl<'a> Preset<'a> {
+    pub(super) fn of(setup: &Setup<'a>) -> Self {
+        let Setup { config, extensions, .. } = *setup;
+        let mut preset = of_variant(config);
+        if config.is_scheduled() {
+            preset.sources = vec![(&Theories, config.population), (&PROBES, MOST_PROBES)];
+            preset.adapts = false;
+        }
+        let slots = config.population.div_ceil(MEMBERS_PER_ADDED_SLOT);
+        preset.sources.extend(extensions.generators.iter().map(|it| (it as &dyn ScriptSource, slots)));
+        preset.sources.extend(extensions.mutators.iter().map(|it| (it as &dyn ScriptSource, slots)));
+        preset
+    }
+
+    /// The state before generation 0.
+    pub(super) fn first_state(&self, setup: &Setup<'_>) -> State {
+        let shares = self.sources.iter().map(|&(source, slots)| (slots, self.adapts && !source.is_enumerated()));
+        State::new(setup, self.feedbacks.clone(), Shares::new(shares))
+    }
+}
+
+fn of_variant<'a>(config: &RunConfig) -> Preset<'a> {
+    let size = config.population;
+    match config.variant {
+        Variant::Paper | Variant::DefaultCrowding => paper(config),
+        Variant::OnlyTime => Preset { feedbacks: vec![TARGET_TIME, COVERAGE, SIMPLICITY], ..paper(config) },
+        Variant::NoCoverage => Preset { feedbacks: vec![RUNTIME_DIFFERENCE, SIMPLICITY], ..paper(config) },
+        Variant::NoComplexity => Preset { feedbacks: vec![RUNTIME_DIFFERENCE, COVERAGE], ..paper(config) },
+        Variant::StringFuzz => stringfuzz(size, TARGET_TIME),
+        Variant::StringFuzzRuntimeDifference => stringfuzz(size, RUNTIME_DIFFERENCE),
+        Variant::Random => Preset { sources: vec![(&Fresh, size)], ..paper(config) },
+        Variant::Swarm => Preset { sources: children_and_fresh(size, 0.25), ..paper(config) },
+        Variant::Diverse => diverse(config),
+        Variant::Work => work(config),
+        Variant::WorkNoDifference => Preset {
+            feedbacks: vec![COVERAGE, SIMPLICITY],
+            scheduler: &Lineages { needs_difference: false, ..LINEAGES },
+            ..work(config)
+        },
+        Variant::WorkNoCoverage => Preset { feedbacks: vec![WORK_DIFFERENCE, SIMPLICITY], ..work(config) },
+        Variant::WorkNoComplexity => Preset {
+            feedbacks: vec![WORK_DIFFERENCE, COVERAGE],
+            scheduler: &Lineages { per_complexity: false, ..LINEAGES },
+            ..work(config)
+        },
+        Variant::WorkNoCrowding => {
+            Preset { scheduler: &Lineages { survival: Nsga2(Crowded::Never), ..LINEAGES }, ..work(config) }
+        }
+        Variant::WorkNoProbes => {
+            let mut preset = work(config);
+            preset.sources.retain(|(source, _)| source.probing_share().is_none());
+            preset
+        }
+        Variant::Fresh => only(&Fresh, size),
+        Variant::Smallest => only(&Smallest, size),
+    }
+}
+
+fn paper<'a>(config: &RunConfig) -> Preset<'a> {
+    Preset {
+        sources: vec![(&Children, config.population)],
+        adapts: false,
+        feedbacks: vec![RUNTIME_DIFFERENCE, COVERAGE, SIMPLICITY],
+        scheduler: if config.crowds_by_traces() { &Nsga2(Crowded::Traces) } else { &Nsga2(Crowded::Distance) },
+        beginners: config.population,
+    }
+}
+
+fn stringfuzz<'a>(size: u32, time: Feedback) -> Preset<'a> {
+    let sources: Vec<(&dyn ScriptSource, u32)> = vec![(&Stringbreak, size)];
+    Preset { sources, adapts: false, feedbacks: vec![time], scheduler: &Slowest, beginners: 1 }
+}
+
+fn children_and_fresh<'a>(size: u32, fresh_share: f64) -> Vec<(&'a dyn ScriptSource, u32)> {
+    let fresh = (f64::from(size) * fresh_share) as u32;
+    vec![(&Children, size - fresh), (&Fresh, fresh)]
+}
+
+fn diverse<'a>(config: &RunConfig) -> Preset<'a> {
+    // Children of a slow script mostly show its defect again, and those of a quick one are slow less often than fresh scripts.
+    let mut sources = children_and_fresh(config.population, 0.75);
+    if config.ladder {
+        sources.extend([(&Smallest as &dyn ScriptSource, small_slots(config)), (&PROBES, MOST_PROBES)]);
+    }
+    // Most scripts are alone in their cells, so coverage would decide next to nothing.
+    Preset { sources, feedbacks: vec![RUNTIME_DIFFERENCE, SIMPLICITY], scheduler: &Elites, ..paper(config) }
+}
+
+fn work<'a>(config: &RunConfig) -> Preset<'a> {
+    let part = |share: f64| (f64::from(config.population) * share).ceil() as u32;
     Preset {
         sources: vec![
             (&Probes { share: 0.05 }, MOST_PROBES),
@@ -84,79 +131,27 @@ fn work((size, small): Sizes) -> Preset {
             (&Storm, part(0.025)),
             (&Immigrants, part(0.5)),
             (&Extended, part(0.5)),
-            (&Smallest, small),
+            (&Smallest, small_slots(config)),
         ],
         adapts: true,
         feedbacks: vec![WORK_DIFFERENCE, COVERAGE, SIMPLICITY],
         scheduler: &LINEAGES,
-        beginners: size,
+        beginners: config.population,
     }
 }
 
 /// A control without feedback to its source: the scheduler only chooses the result set.
-fn only(source: &'static dyn ScriptSource, size: u32) -> Preset {
-    let scheduler = &Nsga2(Crowded::Distance);
+fn only(source: &dyn ScriptSource, size: u32) -> Preset<'_> {
     Preset {
         sources: vec![(source, size)],
         adapts: false,
         feedbacks: vec![RUNTIME_DIFFERENCE, SIMPLICITY],
-        scheduler,
+        scheduler: &Nsga2(Crowded::Distance),
         beginners: size,
     }
 }
 
-fn released(config: &Config, (size, small): Sizes, has_ladder: bool) -> Preset {
-    let variant = config.variant;
-    let fresh = (f64::from(size) * variant.immigrants()) as u32;
-    let time = if variant.time_objective() == TimeObjective::Target { TARGET_TIME } else { RUNTIME_DIFFERENCE };
-    let feedbacks =
-        [Some(time), variant.uses_coverage().then_some(COVERAGE), variant.uses_complexity().then_some(SIMPLICITY)];
-    let mut preset = Preset {
-        sources: vec![(&Children, size - fresh), (&Fresh, fresh)],
-        adapts: false,
-        feedbacks: feedbacks.into_iter().flatten().collect(),
-        scheduler: match config.crowding() {
-            Crowding::Trace => &Nsga2(Crowded::Traces),
-            Crowding::Distance => &Nsga2(Crowded::Distance),
-        },
-        beginners: size,
-    };
-    if has_ladder && variant == Variant::Diverse {
-        preset.sources.extend([(&Smallest as &dyn ScriptSource, small), (&PROBES, MOST_PROBES)]);
-    }
-    match variant.strategy() {
-        Strategy::Nsga2 => preset,
-        Strategy::Random => Preset { sources: vec![(&Fresh, size)], ..preset },
-        Strategy::Elites => Preset { scheduler: &Elites, ..preset },
-        Strategy::SingleObjective => {
-            Preset { sources: vec![(&Stringbreak, size)], scheduler: &Slowest, beginners: 1, ..preset }
-        }
-    }
-}
-
-pub(crate) fn named(name: &str) -> Option<&'static Named> {
-    NAMED.iter().find(|it| it.name == name)
-}
-
-/// The variant of this name. One that the released type cannot name comes with the one that it builds on.
-pub(crate) fn variant_named(name: &str) -> Result<(Variant, Option<&'static Named>), String> {
-    let listed = |error| NAMED.iter().fold(format!("{error}, paper"), |text, it| text + ", " + it.name);
-    match named(name) {
-        None => Ok((name.parse().map_err(listed)?, None)),
-        named => Ok((Variant::Diverse, named)),
-    }
-}
-
-impl Preset {
-    pub(super) fn of(config: &Config, screening: &Screening) -> Self {
-        // No run has more small scripts, and a damaged number would make a generation without end.
-        let sizes = (config.population, screening.small_slots.min(config.population.saturating_mul(2)));
-        let named = screening.variant.as_deref().and_then(named);
-        let preset = named.map_or_else(|| released(config, sizes, screening.ladder.is_some()), |it| (it.preset)(sizes));
-        if screening.scheduled {
-            Preset { sources: vec![(&Theories, sizes.0), (&PROBES, MOST_PROBES)], adapts: false, ..preset }
-        } else {
-            preset
-        }
-    }
+fn small_slots(config: &RunConfig) -> u32 {
+    // No run has more, and a damaged number would make a generation without end.
+    config.screening.map_or(0, |it| it.small_slots.min(config.population.saturating_mul(2)))
 }

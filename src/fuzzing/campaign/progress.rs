@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use super::{Campaign, Progress};
+use super::monitor::Progress;
+use super::run::Campaign;
 use crate::defects::store::views::Tally;
 use crate::fuzzing::record::format::Spent;
 

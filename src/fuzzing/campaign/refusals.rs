@@ -1,7 +1,10 @@
 //! A run whose solvers refuse, or die of, nearly all that they are given measures nothing: it ends and says so.
 
+use super::error::CampaignError;
 use super::population::Known;
-use super::{Campaign, CampaignError, Source, StopReason};
+use super::run::Campaign;
+use super::setup::Source;
+use super::stopping::StopReason;
 use crate::solvers::evaluate::EvaluateError;
 use crate::solvers::evaluate::individual::{Observation, Timed};
 use crate::solvers::solver::answer::Answer;
@@ -94,8 +97,7 @@ impl Campaign<'_> {
             trace: None,
             ..(*each).clone()
         }));
-        let is_enough =
-            self.recorder.screening().ladder.is_none() || self.asked_of_reference.len() >= all.min(GATHERED);
+        let is_enough = !self.setup.config.ladder || self.asked_of_reference.len() >= all.min(GATHERED);
         let asked = if is_enough { std::mem::take(&mut self.asked_of_reference) } else { Vec::new() };
         let references = Trouble::of(asked.iter().map(|each| (each, &each.reference)));
         for (role, trouble, all) in [("target", targets, all), ("reference", references, asked.len())] {

@@ -2,8 +2,11 @@
 
 use std::sync::Arc;
 
-use super::population::{Known, Member, State, Totals};
-use super::{CampaignError, Setup, Source};
+use super::error::CampaignError;
+use super::population::{Known, Member, Totals};
+use super::preset::Preset;
+use super::setup::{Setup, Source};
+use super::state::State;
 use crate::fuzzing::record::format::{CheckpointRecord, EvaluationRow, MemberRecord};
 use crate::fuzzing::record::{Checkpoint, Recorder, TOLD};
 use crate::smt::smtlib::canonical::canonical_hash;
@@ -19,7 +22,7 @@ use crate::support::storage::{each_row, names};
 const DIALECT: Dialect = Dialect::SmtLib26;
 
 /// The checkpoint of a state between two generations.
-pub(super) fn checkpoint(state: &State) -> Checkpoint {
+pub(crate) fn checkpoint(state: &State) -> Checkpoint {
     let record = CheckpointRecord {
         generation: state.generation.unwrap_or(0),
         next_id: state.next_id,
@@ -57,15 +60,38 @@ fn member_record(member: &Member) -> MemberRecord {
     }
 }
 
+/// The state in which an earlier run goes on: that of its checkpoint if that fits the record. Otherwise it is the first one, and
+/// the loop goes through the recorded evaluations.
+pub(crate) fn resumed(
+    checkpoint: Option<&Checkpoint>,
+    setup: &Setup<'_>,
+    recorder: &mut Recorder,
+) -> Result<State, CampaignError> {
+    let Some(checkpoint) = checkpoint else { return Ok(Preset::of(setup).first_state(setup)) };
+    // No checkpoint holds the state of an added objective, so that must see every script again.
+    if !setup.extensions.has_state() {
+        match state(checkpoint, setup, recorder) {
+            Err(error @ CampaignError::Checkpoint(_)) => {
+                let note = format!("{error}; going through the recorded evaluations instead");
+                tracing::warn!(target: TOLD, "{note}");
+                setup.monitor.note(&note);
+            }
+            restored => return with_schedule(restored?, recorder),
+        }
+    }
+    recorder.begin_anew()?;
+    Ok(Preset::of(setup).first_state(setup))
+}
+
 /// The state that a checkpoint holds, with the evaluations of its members from the record.
-pub(super) fn state(
+pub(crate) fn state(
     checkpoint: &Checkpoint,
     setup: &Setup<'_>,
     recorder: &mut Recorder,
 ) -> Result<State, CampaignError> {
     let Checkpoint { record, archive } = checkpoint;
     let unfit = |what: &dyn std::fmt::Display| CampaignError::Checkpoint(what.to_string());
-    let mut state = State::knowing(setup, recorder.screening());
+    let mut state = Preset::of(setup).first_state(setup);
     state.archive = Archive::decode(archive, Arc::clone(&setup.lines.file_of_slot)).map_err(|error| unfit(&error))?;
     for each in &record.population {
         state.population.push(member(each, setup, recorder)?);
@@ -119,8 +145,8 @@ fn known(individual: Arc<Individual>, setup: &Setup<'_>, recorder: &mut Recorder
         let id = individual.id.0;
         let trace = found.trace_lines.and_then(|lines| recorder.traces().load(id, lines));
         found.observation.trace = trace.map(Arc::new);
-        let evaluated = Arc::new(Evaluated::new(individual, found.observation, limit));
-        return Ok(Known { evaluated, trace_lines: found.trace_lines, behaviour: climbed.behaviour });
+        let evaluated = Evaluated::new(individual, found.observation, limit);
+        return Ok(Known::new(evaluated, found.trace_lines, climbed.behaviour));
     }
     let Source::Solvers { evaluate, .. } = setup.source else {
         return Err(CampaignError::Checkpoint(format!("the evaluation of individual {} is lost", individual.id)));
@@ -131,13 +157,13 @@ fn known(individual: Arc<Individual>, setup: &Setup<'_>, recorder: &mut Recorder
     let observation = evaluate.observe(&individual, setup.interrupt)?;
     let evaluated = Evaluated::new(individual, observation, limit);
     let trace_lines = recorder.evaluation_again(&evaluated, recorder.log().spent())?;
-    Ok(Known { evaluated: Arc::new(evaluated), trace_lines, behaviour: Behaviour::default() })
+    Ok(Known::new(evaluated, trace_lines, Behaviour::default()))
 }
 
 /// The state with its schedule and shares as the recorded generations have left them.
-pub(super) fn with_schedule(mut state: State, recorder: &Recorder) -> Result<State, CampaignError> {
+fn with_schedule(mut state: State, recorder: &Recorder) -> Result<State, CampaignError> {
     let next = state.next_generation();
-    if state.schedule.is_some() || state.preset.adapts {
+    if state.schedule.is_some() || state.shares.adapts() {
         for row in each_row::<EvaluationRow>(&recorder.directory().path(names::EVALUATIONS))? {
             Some(row?).filter(|row| row.generation < next).inspect(|row| state.note_row(row));
         }

@@ -2,9 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use super::error::CampaignError;
 use super::population::Member;
+use super::run::Campaign;
 use super::statistics::{hypervolume_of_population, mean, pareto_front, timeouts};
-use super::{Campaign, CampaignError, StopReason};
+use super::stopping::StopReason;
 use crate::fuzzing::record::format::{CoverageRow, FrontRow, Summary, tracefile};
 use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::support::storage::names;
@@ -31,10 +33,8 @@ impl Campaign<'_> {
                 (file_name(member), text)
             })
             .collect();
-        let front: Vec<FrontRow> = pareto_front(population, self.setup.config.limit)
-            .into_iter()
-            .map(|index| front_row(&population[index]))
-            .collect();
+        let front: Vec<FrontRow> =
+            pareto_front(population).into_iter().map(|index| front_row(&population[index])).collect();
         let coverage: Vec<CoverageRow> = self
             .state
             .archive
@@ -66,7 +66,7 @@ impl Campaign<'_> {
             per(totals.evaluations as f64 * 60.0, spent.wall_seconds)
         };
         Summary {
-            variant: self.recorder.screening().variant_name(config).to_owned(),
+            variant: config.variant.name().to_owned(),
             seed: config.seed,
             target: config.target.clone(),
             reference: config.reference.clone(),
@@ -79,7 +79,7 @@ impl Campaign<'_> {
             total_lines: counts_lines.then(|| self.state.archive.covered_lines() as u64),
             mean_lines: counts_lines.then(|| mean(population, |known| known.lines() as f64)),
             mean_t_score: mean(population, |known| known.evaluated.t_score),
-            timeouts: timeouts(population, self.state.slow_after),
+            timeouts: timeouts(population, config.slow_after()),
             defects: tally.defects,
             candidates: tally.candidates,
             refuted: tally.refuted,

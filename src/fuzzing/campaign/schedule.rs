@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::Setup;
+use super::setup::Setup;
 use crate::fuzzing::record::format::EvaluationRow;
 use crate::smt::generator::graded::{self, Family, Grade};
 use crate::smt::generator::{Generator, STRINGS, Swarm, logic_of};
@@ -54,7 +54,7 @@ pub(super) struct Schedule {
 }
 
 impl Schedule {
-    pub(super) fn new(setup: &Setup<'_>, trivial: Duration) -> Self {
+    pub(super) fn new(setup: &Setup<'_>) -> Self {
         let generator = setup.config.generator.as_str();
         let swarm = |logic| Maker::Swarm(Box::new(Swarm::new(&setup.fragment.in_logic(logic), setup.config.seed)));
         let mut all: Vec<_> = graded::families(generator)
@@ -72,7 +72,7 @@ impl Schedule {
             sources: all.into_iter().map(source).collect(),
             causes: BTreeMap::new(),
             limit: setup.config.limit,
-            trivial,
+            trivial: setup.config.slow_after(),
         }
     }
 
@@ -111,10 +111,11 @@ impl Schedule {
         (0..count).map_while(next).collect()
     }
 
-    /// The script of a turn, and the name of its source.
+    /// The script of this number from the source of this index, and the name of that source.
     pub(super) fn script(
         &self,
-        (index, number): (usize, u32),
+        index: usize,
+        number: u32,
         setup: &Setup<'_>,
         rng: &mut FuzzRng,
     ) -> (Script, &'static str) {

@@ -6,10 +6,14 @@ pub(super) use lineages::Lineages;
 use rustc_hash::FxHashMap;
 
 use super::cell::Cell;
-use super::population::{Known, Member, State};
-use super::selection::Contender;
-use super::{Campaign, CampaignError, retrace};
-use crate::fuzzing::config::Config;
+use super::error::CampaignError;
+use super::feedback::Point;
+use super::population::{Contender, Known, Member};
+use super::retrace::retrace;
+use super::setup::Setup;
+use super::state::State;
+use crate::fuzzing::config::RunConfig;
+use crate::fuzzing::record::Recorder;
 use crate::fuzzing::search::elites::{self, Candidate, Quality};
 use crate::fuzzing::search::nsga2::crowding::distances;
 use crate::fuzzing::search::nsga2::sort::fronts;
@@ -25,20 +29,25 @@ const SURVIVAL_SLOT: u32 = u32::MAX - 1;
 /// In an archive of elites there is place for so many cells for each offspring of a generation: some hundred in all.
 const CELLS_PER_OFFSPRING: usize = 5;
 
-/// The value of each feedback.
-pub(super) type Point = Vec<f64>;
+/// Parents and offspring at the end of a generation.
+pub(super) struct Contest<'a> {
+    pub(super) setup: &'a Setup<'a>,
+    pub(super) state: &'a mut State,
+    pub(super) recorder: &'a Recorder,
+    /// The parents, then the offspring.
+    pub(super) contenders: &'a mut [Contender],
+    /// How many of them are parents.
+    pub(super) parents: usize,
+    /// The objectives of each.
+    pub(super) points: Vec<Point>,
+}
 
-pub(super) trait Scheduler: std::fmt::Debug + Sync {
+pub(super) trait Scheduler: Sync {
     /// Positions in the population, which is not empty.
-    fn parents(&self, state: &State, config: &Config, count: usize, rng: &mut FuzzRng) -> Vec<usize>;
+    fn parents(&self, state: &State, config: &RunConfig, count: usize, rng: &mut FuzzRng) -> Vec<usize>;
 
-    /// Ranks and survivors, in the order of the contenders. The number says how many of the first are parents.
-    fn survivors(
-        &self,
-        campaign: &mut Campaign<'_>,
-        contenders: (&mut [Contender], usize),
-        points: Vec<Point>,
-    ) -> Result<Vec<Ranked>, CampaignError>;
+    /// Ranks and survivors, in the order of the contenders.
+    fn survivors(&self, contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError>;
 }
 
 /// By what the members of a front crowd each other.
@@ -54,7 +63,7 @@ pub(super) enum Crowded {
 pub(super) struct Nsga2(pub(super) Crowded);
 
 impl Scheduler for Nsga2 {
-    fn parents(&self, state: &State, config: &Config, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
+    fn parents(&self, state: &State, config: &RunConfig, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
         let members = state.population.iter();
         if state.next_generation() == 1 {
             return rank_tournament(&members.map(|it| it.rank).collect::<Vec<_>>(), count, rng);
@@ -65,22 +74,18 @@ impl Scheduler for Nsga2 {
         by_dominance(&points, &crowding, count, rng)
     }
 
-    fn survivors(
-        &self,
-        campaign: &mut Campaign<'_>,
-        (contenders, _): (&mut [Contender], usize),
-        points: Vec<Point>,
-    ) -> Result<Vec<Ranked>, CampaignError> {
-        let size = campaign.setup.config.population as usize;
+    fn survivors(&self, contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError> {
+        let (size, contenders, points) =
+            (contest.setup.config.population as usize, &*contest.contenders, &contest.points);
         let similarity =
             |one: usize, other: usize| contenders[one].known.behaviour.similarity(&contenders[other].known.behaviour);
         Ok(match self.0 {
             // Algorithm 1, lines 2 to 5: generation 0 is sorted, and nobody is crowded out.
-            _ if campaign.state.generation.is_none() => ranked(&points, &(0..points.len()).collect::<Vec<_>>()),
-            Crowded::Traces => campaign.survive_by_traces(contenders, &points, size)?,
-            Crowded::Counters => survivors(&points, size, |front| trace_crowding(front, &similarity)),
-            Crowded::Distance => survivors(&points, size, |front| distances(front, &points)),
-            Crowded::Never => survivors(&points, size, |front| vec![0.0; front.len()]),
+            _ if contest.state.generation.is_none() => ranked(points, &(0..points.len()).collect::<Vec<_>>()),
+            Crowded::Traces => contest.survivors_by_traces()?,
+            Crowded::Counters => survivors(points, size, |front| trace_crowding(front, &similarity)),
+            Crowded::Distance => survivors(points, size, |front| distances(front, points)),
+            Crowded::Never => survivors(points, size, |front| vec![0.0; front.len()]),
         })
     }
 }
@@ -90,24 +95,18 @@ impl Scheduler for Nsga2 {
 pub(super) struct Slowest;
 
 impl Scheduler for Slowest {
-    fn parents(&self, state: &State, _: &Config, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
+    fn parents(&self, state: &State, _: &RunConfig, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
         let world: Vec<usize> = (0..state.population.len()).filter(|&it| state.population[it].breeds).collect();
         single_objective::uniform_parents(world.len(), count, rng).into_iter().map(|it| world[it]).collect()
     }
 
-    fn survivors(
-        &self,
-        campaign: &mut Campaign<'_>,
-        (contenders, _): (&mut [Contender], usize),
-        points: Vec<Point>,
-    ) -> Result<Vec<Ranked>, CampaignError> {
-        let (config, times) = (campaign.setup.config, points.iter().map(|it| it[0]).collect::<Vec<_>>());
+    fn survivors(&self, contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError> {
+        let Contest { setup, state, contenders, points, .. } = contest;
+        let (config, times) = (setup.config, points.iter().map(|it| it[0]).collect::<Vec<_>>());
         let world: Vec<(usize, f64)> =
             times.iter().copied().enumerate().filter(|&(it, _)| contenders[it].breeds).collect();
-        let survivors = single_objective::survivors(
-            &world,
-            &mut rng_for(config.seed, campaign.state.next_generation(), SURVIVAL_SLOT),
-        );
+        let survivors =
+            single_objective::survivors(&world, &mut rng_for(config.seed, state.next_generation(), SURVIVAL_SLOT));
         for (index, contender) in contenders.iter_mut().enumerate() {
             contender.breeds = survivors.contains(&index);
         }
@@ -120,38 +119,33 @@ impl Scheduler for Slowest {
 pub(super) struct Elites;
 
 impl Scheduler for Elites {
-    fn parents(&self, state: &State, config: &Config, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
+    fn parents(&self, state: &State, config: &RunConfig, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
         // A run that learns has no use for children of a candidate: the slow ones nearly always show its defect again.
-        let is_spent = |member: &Member| config.learn && member.known.is_slow((config.limit, state.slow_after));
+        let is_spent = |member: &Member| config.learn && member.known.is_slow(config);
         let fruitless: Vec<u32> =
             state.population.iter().map(|it| if is_spent(it) { u32::MAX } else { it.fruitless }).collect();
         elites::parents(&fruitless, count, rng)
     }
 
-    fn survivors(
-        &self,
-        campaign: &mut Campaign<'_>,
-        (contenders, parents): (&mut [Contender], usize),
-        points: Vec<Point>,
-    ) -> Result<Vec<Ranked>, CampaignError> {
-        let cells = campaign.setup.config.population as usize * CELLS_PER_OFFSPRING;
-        let elites = elites::survivors(&campaign.candidates(contenders, parents), parents, cells);
+    fn survivors(&self, contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError> {
+        let cells = contest.setup.config.population as usize * CELLS_PER_OFFSPRING;
+        let elites = elites::survivors(&contest.candidates(), contest.parents, cells);
         for elite in &elites {
-            contenders[elite.index].fruitless = elite.fruitless;
+            contest.contenders[elite.index].fruitless = elite.fruitless;
         }
-        Ok(ranked(&points, &elites.iter().map(|elite| elite.index).collect::<Vec<_>>()))
+        Ok(ranked(&contest.points, &elites.iter().map(|elite| elite.index).collect::<Vec<_>>()))
     }
 }
 
-impl Campaign<'_> {
+impl Contest<'_> {
     /// What the archive of elites needs to know of parents and offspring.
-    fn candidates(&self, contenders: &[Contender], parents: usize) -> Vec<Candidate<Cell>> {
-        let config = self.setup.config;
+    fn candidates(&self) -> Vec<Candidate<Cell>> {
+        let (config, contenders, parents) = (self.setup.config, &*self.contenders, self.parents);
         let limit = config.limit.as_secs_f64();
         let place: FxHashMap<u32, usize> =
             contenders[..parents].iter().zip(0..).map(|(each, index)| (each.known.id(), index)).collect();
         let of = |(index, contender): (usize, &Contender)| {
-            let Contender { known, coverage_score, fruitless, .. } = contender;
+            let Contender { known, fruitless, .. } = contender;
             let evaluated = &known.evaluated;
             // One whose slowness is known is as slow as what is given up after a glance.
             let is_known = self.state.knowledge.occurs_in(&evaluated.individual.script);
@@ -160,10 +154,10 @@ impl Campaign<'_> {
             Candidate {
                 cell: Cell::of(&evaluated.individual.script, evaluated.complexity),
                 quality: Quality {
-                    slow: known.is_slow((config.limit, self.state.slow_after)) && !is_known,
+                    slow: known.is_slow(config) && !is_known,
                     // Eq. 1 is the target's time and its lead.
                     lead: ((evaluated.t_score - known.target_seconds(config.limit)) / limit).min(most),
-                    rarity: if config.variant.uses_coverage() { *coverage_score } else { 0.0 },
+                    rarity: 0.0,
                     complexity: evaluated.complexity,
                 },
                 parents: ancestors.iter().filter_map(|parent| place.get(&parent.0).copied()).collect(),
@@ -173,20 +167,14 @@ impl Campaign<'_> {
         contenders.iter().enumerate().map(of).collect()
     }
 
-    fn survive_by_traces(
-        &mut self,
-        contenders: &[Contender],
-        objectives: &[Point],
-        size: usize,
-    ) -> Result<Vec<Ranked>, CampaignError> {
-        let log = self.setup.source.log(&self.recorder);
-        let similarities = &mut self.state.similarities;
-        let (setup, store) = (&self.setup, self.recorder.traces());
+    fn survivors_by_traces(self) -> Result<Vec<Ranked>, CampaignError> {
+        let Contest { setup, state, recorder, contenders, points, .. } = self;
+        let (log, store, similarities) = (setup.source.log(recorder), recorder.traces(), &mut state.similarities);
         let mut failure = None;
-        let ranked = survivors(objectives, size, |front| {
+        let ranked = survivors(&points, setup.config.population as usize, |front| {
             let members: Vec<&Known> = front.iter().map(|&index| &contenders[index].known).collect();
-            if let Err(error) = similarities
-                .know(&members, log, setup.pool, setup.similarity, |lost| retrace::retrace(setup, store, lost))
+            if let Err(error) =
+                similarities.know(&members, log, setup.pool, setup.similarity, |lost| retrace(setup, store, lost))
             {
                 failure.get_or_insert(error);
             }
@@ -199,7 +187,7 @@ impl Campaign<'_> {
 }
 
 /// Ranks without crowding.
-pub(super) fn ranked(objectives: &[Point], survivors: &[usize]) -> Vec<Ranked> {
+pub(crate) fn ranked(objectives: &[Point], survivors: &[usize]) -> Vec<Ranked> {
     let mut ranked: Vec<Ranked> = fronts(objectives)
         .into_iter()
         .enumerate()

@@ -3,39 +3,16 @@
 use std::sync::Arc;
 
 use super::batch::Batch;
-use super::population::{Known, Member};
-use super::scheduler::Point;
-use super::{Campaign, CampaignError, restore, statistics};
-use crate::fuzzing::config::{Config, CoverageMode, Rescore};
+use super::error::CampaignError;
+use super::feedback::Point;
+use super::population::{Contender, Known, Member};
+use super::run::Campaign;
+use super::scheduler::Contest;
+use super::{restore, statistics};
+use crate::fuzzing::config::{CoverageMode, Rescore};
 use crate::fuzzing::record::format::EvaluationRow;
-use crate::fuzzing::search::CoverageObjective;
-use crate::fuzzing::search::nsga2::Ranked;
 use crate::solvers::coverage::{Archive, Mode, Rarity, reward};
 use crate::solvers::evaluate::behaviour::rarities;
-
-/// One of parents and offspring together (Algorithm 1, line 9).
-pub(super) struct Contender {
-    pub(super) known: Known,
-    pub(super) coverage_score: f64,
-    pub(super) fruitless: u32,
-    pub(super) breeds: bool,
-}
-
-impl Contender {
-    /// As one who survives.
-    pub(super) fn member(self, ranked: &Ranked) -> Member {
-        let Contender { known, coverage_score, fruitless, breeds } = self;
-        Member { known, coverage_score, rank: ranked.rank, crowding: ranked.crowding, fruitless, breeds }
-    }
-}
-
-/// Which reading of Algorithm 2 a configuration asks for.
-pub(super) fn reward_mode(config: &Config) -> Mode {
-    match config.coverage_mode {
-        CoverageMode::Snapshot => Mode::Prose,
-        CoverageMode::Paper => Mode::Printed,
-    }
-}
 
 impl Campaign<'_> {
     /// Ends a generation.
@@ -49,11 +26,21 @@ impl Campaign<'_> {
         self.save_suspects(offspring.iter())?;
         let parents = self.state.population.len();
         let mut contenders = self.score(offspring);
+        for new in &mut contenders[parents..] {
+            self.state.ask_stateful(new, self.setup.config);
+        }
         let points: Vec<Point> = contenders
             .iter()
             .map(|it| self.state.objectives(&it.known, it.coverage_score, self.setup.config))
             .collect();
-        let ranked = self.state.preset.scheduler.survivors(self, (&mut contenders, parents), points)?;
+        let ranked = self.preset.scheduler.survivors(Contest {
+            setup: &self.setup,
+            state: &mut self.state,
+            recorder: &self.recorder,
+            contenders: &mut contenders,
+            parents,
+            points,
+        })?;
         for row in &mut rows {
             let found = contenders.iter().zip(&ranked).find(|(contender, _)| contender.known.id() == row.id);
             if let Some((contender, ranked)) = found {
@@ -89,20 +76,10 @@ impl Campaign<'_> {
     }
 
     /// Adds the solver time of a generation to the totals: in slot order, so that the sum does not depend on who was ready first.
-    pub(super) fn pay_for(&mut self, offspring: &[Known]) {
+    pub(crate) fn pay_for(&mut self, offspring: &[Known]) {
         let solver_seconds = |known: &Known| known.evaluated.observation.solver_seconds;
         self.state.totals.solver_seconds += offspring.iter().map(solver_seconds).sum::<f64>();
         self.state.totals.charged_seconds += offspring.iter().map(|known| self.charge(known)).sum::<f64>();
-    }
-
-    /// CPU seconds that the search pays for an evaluation.
-    pub(super) fn charge(&self, known: &Known) -> f64 {
-        let observation = &known.evaluated.observation;
-        match self.recorder.screening().ladder {
-            // Each step of the ladder.
-            Some(_) => observation.solver_seconds,
-            None => observation.charged_seconds(self.setup.config.variant.needs()),
-        }
     }
 
     fn record_generation(
@@ -127,9 +104,9 @@ impl Campaign<'_> {
     }
 
     /// Parents and valid offspring with their coverage scores; raises the archive to the offspring's counts.
-    pub(super) fn score(&mut self, offspring: Vec<Known>) -> Vec<Contender> {
+    pub(crate) fn score(&mut self, offspring: Vec<Known>) -> Vec<Contender> {
         let config = self.setup.config;
-        let mode = reward_mode(config);
+        let mode = config.coverage_mode.reward();
         let rescore = config.rescore == Rescore::EachGeneration;
         let parents = std::mem::take(&mut self.state.population);
         let archive = &mut self.state.archive;
@@ -152,7 +129,7 @@ impl Campaign<'_> {
                 merge(archive, &contender.known);
             }
         }
-        if config.variant.coverage_objective() == Some(CoverageObjective::Rarity) {
+        if config.variant.scores_rarity() {
             let rarity = Rarity::among(contenders.iter().filter_map(|contender| contender.known.coverage()));
             for contender in &mut contenders {
                 contender.coverage_score = contender.known.coverage().map_or(0.0, |counts| rarity.score(counts));

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use super::preset::Preset;
 use super::schedule::is_candidate;
 use crate::fuzzing::record::format::EvaluationRow;
 
@@ -27,14 +26,19 @@ pub(super) struct Shares {
 }
 
 impl Shares {
-    pub(super) fn of(preset: &Preset) -> Self {
+    /// Of sources with so many slots, and whether those follow the causes that the source yields.
+    pub(super) fn new(sources: impl Iterator<Item = (u32, bool)>) -> Self {
         let mut next = 0;
-        let all = preset.sources.iter().map(|&(source, slots)| {
-            let (adapts, first) = (preset.adapts && !source.is_enumerated(), next);
+        let all = sources.map(|(slots, adapts)| {
+            let first = next;
             next += if adapts { MOST * slots } else { slots };
             Share { reserved: first..next, adapts, seconds: 0.0, causes: 0.0 }
         });
         Shares { all: all.collect(), source_of: BTreeMap::new() }
+    }
+
+    pub(super) fn adapts(&self) -> bool {
+        self.all.iter().any(|it| it.adapts)
     }
 
     pub(super) fn note(&mut self, row: &EvaluationRow) {

@@ -6,9 +6,10 @@ use std::sync::Arc;
 use rayon::prelude::*;
 use rustc_hash::FxHashMap;
 
+use super::error::CampaignError;
 use super::population::Known;
 use super::retrace::Retraced;
-use super::{CampaignError, CompareTraces};
+use super::setup::CompareTraces;
 use crate::fuzzing::record::{ObservationLog, Similarities};
 use crate::support::storage::RecordError;
 

@@ -1,5 +1,6 @@
 //! Where the scripts of a generation come from.
 
+mod added;
 mod derived;
 mod generated;
 
@@ -8,8 +9,9 @@ use std::ops::Range;
 pub(super) use derived::{Children, Mutants, Storm, Stringbreak};
 pub(super) use generated::{Extended, Fresh, Immigrants, Probes, Smallest, Theories};
 
-use super::Setup;
-use super::population::State;
+use super::scheduler::Scheduler;
+use super::setup::Setup;
+use super::state::State;
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::{IndividualId, Origin};
@@ -22,7 +24,7 @@ const ATTEMPTS: usize = 64;
 const REDRAWS: usize = 8;
 const UNFILTERED_ONE_IN: u32 = 8;
 
-pub(super) trait ScriptSource: std::fmt::Debug + Sync {
+pub(super) trait ScriptSource: Sync {
     /// Adds scripts in these slots. Some may stay empty.
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>);
 
@@ -69,6 +71,7 @@ impl Bred {
 pub(super) struct Generation<'a> {
     pub(super) setup: &'a Setup<'a>,
     pub(super) state: &'a State,
+    pub(super) scheduler: &'a dyn Scheduler,
     pub(super) number: u32,
     pub(super) bred: Vec<Bred>,
 }

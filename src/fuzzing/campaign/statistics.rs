@@ -2,13 +2,14 @@
 
 use std::time::Duration;
 
-use super::population::{Known, Member, State};
+use super::population::{Known, Member};
+use super::state::State;
 use crate::defects::oracle::candidate::{Failing, failing};
-use crate::fuzzing::config::Config;
+use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::{EvaluationRow, GenerationRow};
+use crate::fuzzing::search::Objectives;
 use crate::fuzzing::search::hypervolume::hypervolume;
 use crate::fuzzing::search::nsga2::fast_non_dominated_sort;
-use crate::fuzzing::search::{Objectives, Variant};
 
 /// The complexity at which the third axis of the hypervolume is zero.
 const REFERENCE_COMPLEXITY: f64 = 1000.0;
@@ -31,12 +32,11 @@ pub fn hypervolume_of(members: impl Iterator<Item = (f64, u64, u64)>, limit: Dur
 
 /// Positions of the members that nobody in the population dominates in the paper's three objectives, whatever the
 /// variant searched for.
-pub(super) fn pareto_front(population: &[Member], limit: Duration) -> Vec<usize> {
-    let objectives: Vec<Objectives> = population
-        .iter()
-        .map(|member| member.known.measured(member.coverage_score, (limit, limit), Variant::Default, false))
-        .map(|measured| Objectives::of(&measured, Variant::Default))
-        .collect();
+pub(super) fn pareto_front(population: &[Member]) -> Vec<usize> {
+    let point = |Member { known, coverage_score, .. }: &Member| {
+        Objectives([known.evaluated.t_score, *coverage_score, -(known.evaluated.complexity as f64)])
+    };
+    let objectives: Vec<Objectives> = population.iter().map(point).collect();
     fast_non_dominated_sort(&objectives).into_iter().next().unwrap_or_default()
 }
 
@@ -63,7 +63,12 @@ pub(super) fn hypervolume_of_population(population: &[Member], limit: Duration) 
 }
 
 /// The row of the generation that has just ended.
-pub(super) fn generation_row(state: &State, config: &Config, rows: &[EvaluationRow], fronts: usize) -> GenerationRow {
+pub(crate) fn generation_row(
+    state: &State,
+    config: &RunConfig,
+    rows: &[EvaluationRow],
+    fronts: usize,
+) -> GenerationRow {
     let population = &state.population;
     let crowding: Vec<f64> =
         population.iter().filter_map(|member| member.crowding).filter(|crowding| crowding.is_finite()).collect();
@@ -86,7 +91,7 @@ pub(super) fn generation_row(state: &State, config: &Config, rows: &[EvaluationR
         total_lines: state.archive.covered_lines() as u64,
         mean_crowding: (!crowding.is_empty()).then(|| crowding.iter().sum::<f64>() / crowding.len() as f64),
         hypervolume: hypervolume_of_population(population, config.limit),
-        timeouts: timeouts(population, state.slow_after),
+        timeouts: timeouts(population, config.slow_after()),
         candidates: state.totals.candidates,
         solver_seconds: state.totals.solver_seconds,
         charged_seconds: state.totals.charged_seconds,

@@ -1,8 +1,9 @@
 //! Scripts on which a solver may be wrong, met on the way: one of each structural class is kept for a hunt.
 
 use super::candidates::class_of;
+use super::error::CampaignError;
 use super::population::Known;
-use super::{Campaign, CampaignError};
+use super::run::Campaign;
 use crate::defects::oracle::suspicion::Suspicion;
 use crate::fuzzing::record::format::SuspectRow;
 use crate::smt::smtlib::printer::{self, PrintOptions};

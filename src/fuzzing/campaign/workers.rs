@@ -36,6 +36,21 @@ impl Order {
     }
 }
 
+/// The orders of later generations that idle workers are offered.
+#[derive(Debug, Default)]
+pub(super) struct Ahead {
+    /// By generation, without a gap.
+    pub(super) generations: VecDeque<(u32, Vec<Order>)>,
+    /// How many patterns were known when they were made.
+    pub(super) patterns: usize,
+}
+
+impl Ahead {
+    pub(super) fn orders(&self) -> impl Iterator<Item = &Order> {
+        self.generations.iter().flat_map(|(_, orders)| orders)
+    }
+}
+
 /// What came of an order; the outer `Err` is the message of a failure of this program itself.
 pub(super) type Outcome = Result<Result<Screened, EvaluateError>, String>;
 
@@ -71,7 +86,9 @@ struct Board {
 impl Workers {
     /// Does `work` beside so many workers. When it returns, no evaluation runs any more.
     pub(super) fn beside<T>(
-        (evaluate, jobs, gathers_results): (&dyn Evaluate, usize, bool),
+        evaluate: &dyn Evaluate,
+        jobs: usize,
+        gathers_results: bool,
         monitor: &dyn Monitor,
         interrupt: &Interrupt,
         work: impl FnOnce(&Workers) -> T,

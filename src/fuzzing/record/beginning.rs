@@ -5,7 +5,8 @@ use std::io::{BufRead, BufReader, Read};
 use std::path::Path;
 
 use super::format::{Environment, LineTable};
-use crate::fuzzing::config::{Config, Screening};
+use crate::compat::run::screening_file;
+use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::support::storage::file::write_atomically;
 use crate::support::storage::{RecordError, RunDirectory, names};
 
@@ -26,7 +27,7 @@ const LARGEST_TABLE: u64 = 1 << 28;
 /// [`RecordError::Write`].
 pub(super) fn write(
     directory: &RunDirectory,
-    config: &Config,
+    config: &RunConfig,
     environment: &Environment,
     lines: &LineTable,
     seeds: &[(String, String)],
@@ -39,6 +40,7 @@ pub(super) fn write(
     let json = serde_json::to_vec(seeds).map_err(|error| RecordError::damaged(&path, error))?;
     write_atomically(&path, &json)?;
     directory.write_json(names::ENVIRONMENT, environment)?;
+    screening_file::write(directory, config)?;
     // A directory that has a configuration is a run that can be resumed: what comes after it is made then too, and what
     // comes before it may be there when a new run begins (`RunDirectory::check_free`).
     write_config(directory, config)
@@ -48,45 +50,43 @@ pub(super) fn write(
 ///
 /// # Errors
 /// [`RecordError::Write`]; an earlier one stays.
-pub(super) fn write_config(directory: &RunDirectory, config: &Config) -> Result<(), RecordError> {
+pub(super) fn write_config(directory: &RunDirectory, config: &RunConfig) -> Result<(), RecordError> {
     let path = directory.path(names::CONFIG);
     let toml = config.to_toml().map_err(|error| RecordError::damaged(&path, error))?;
     directory.write(names::CONFIG, toml.as_bytes())
 }
 
-/// Records how a run that is about to begin screens; a run that does not has no such file.
-///
-/// # Errors
-/// [`RecordError::Write`].
-pub(crate) fn write_screening(directory: &RunDirectory, screening: &Screening) -> Result<(), RecordError> {
-    let path = directory.path(names::SCREENING);
-    if *screening == Screening::default() {
-        // A run that was killed before it began may have left one.
-        return if path.exists() { fs::remove_file(&path).map_err(RecordError::write(&path)) } else { Ok(()) };
+/// The options in a TOML file. Those of a run's `config.toml` are whole in every format.
+pub(crate) fn read_options(file: &Path) -> anyhow::Result<RunOptions> {
+    let options = RunOptions::read(file)?;
+    match file.parent().filter(|_| file.ends_with(names::CONFIG)) {
+        Some(run) => Ok(screening_file::completed(options, run)?),
+        None => Ok(options),
     }
-    let toml = toml::to_string_pretty(screening).map_err(|error| RecordError::damaged(&path, error))?;
-    directory.write(names::SCREENING, toml.as_bytes())
 }
 
-/// How the run in `root` screens.
-///
-/// # Errors
-/// [`RecordError`].
-pub(crate) fn read_screening(root: &Path) -> Result<Screening, RecordError> {
-    let path = root.join(names::SCREENING);
-    let screening: Screening = match fs::read_to_string(&path) {
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Screening::default(),
-        text => {
-            toml::from_str(&text.map_err(RecordError::read(&path))?).map_err(|why| RecordError::damaged(&path, why))?
-        }
-    };
+/// The configuration of the run in `root`.
+pub(crate) fn read_config(root: &Path) -> Result<RunConfig, RecordError> {
+    let path = root.join(names::CONFIG);
+    let options = RunOptions::read(&path).map_err(|error| RecordError::damaged(&path, error))?;
+    config_of_run(options, root)
+}
+
+/// The same, given the options in its `config.toml`.
+pub(crate) fn config_of_run(options: RunOptions, root: &Path) -> Result<RunConfig, RecordError> {
+    let path = root.join(names::CONFIG);
+    let options = screening_file::completed(options, root)?;
+    // Earlier formats have no key `ladder`, and their `diverse` may have run without one.
+    let options = RunOptions { ladder: Some(options.screening.is_some()), ..options };
+    let config = RunConfig::resolve(options).map_err(|error| RecordError::damaged(&path, error))?;
     let table = fs::File::open(root.join(names::EVALUATIONS)).map(BufReader::new);
     let header = table.ok().and_then(|table| table.lines().next()?.ok()).unwrap_or_default();
-    if screening.ladder.is_none() && header.contains(WORK_COLUMN) {
-        let why = "the run has a ladder of limits, but the file is missing or lacks it; copy it from a run with the same solvers";
+    if !config.ladder && header.contains(WORK_COLUMN) {
+        let why = "the run has a ladder of limits, but neither [screening] here nor screening.toml describes it; copy that \
+                   from a run with the same solvers";
         return Err(RecordError::damaged(&path, why));
     }
-    Ok(screening)
+    Ok(config)
 }
 
 /// The line table of a run directory.

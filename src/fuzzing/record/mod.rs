@@ -13,7 +13,6 @@ mod frame;
 mod journal;
 mod lessons;
 mod log;
-pub(crate) mod migrated;
 mod reader;
 mod recorder;
 mod result;
@@ -22,8 +21,8 @@ mod scripts;
 mod suspects;
 mod traces;
 
+pub(crate) use beginning::{config_of_run, read_config, read_options};
 pub use beginning::{read_environment, read_lines, read_seeds};
-pub(crate) use beginning::{read_screening, write_screening};
 pub use checkpoint::Checkpoint;
 pub(crate) use copy::{copy, copy_candidates, copy_search};
 

@@ -22,7 +22,7 @@ use super::suspects::SuspectStore;
 use super::traces::TraceStore;
 use crate::compat::defects::folders::DefectStore;
 use crate::defects::oracle::suspicion::Suspicion;
-use crate::fuzzing::config::{Config, Screening};
+use crate::fuzzing::config::RunConfig;
 use crate::support::storage::table::Table;
 use crate::support::storage::{RecordError, RunDirectory, internal_errors, names, version};
 
@@ -48,7 +48,8 @@ pub struct Recorder {
     generation_start: u64,
     /// What the ladder added in that generation, by individual.
     work: BTreeMap<u32, Climbed>,
-    screening: Screening,
+    has_ladder: bool,
+    compares_work: bool,
     /// When the last checkpoint was written.
     checkpointed: Option<Instant>,
 }
@@ -59,15 +60,15 @@ impl Recorder {
     ///
     /// # Errors
     /// [`RecordError::Write`].
-    pub fn create(
+    pub(crate) fn begin(
         directory: RunDirectory,
-        config: &Config,
+        config: &RunConfig,
         environment: &Environment,
         lines: &LineTable,
         seeds: &[(String, String)],
     ) -> Result<Self, RecordError> {
         beginning::write(&directory, config, environment, lines, seeds)?;
-        Self::open(directory)
+        Self::open(directory, config)
     }
 
     /// Goes on in the directory of an earlier run. The checkpoint is `None` if there is none or it is of no use (then
@@ -75,15 +76,15 @@ impl Recorder {
     ///
     /// # Errors
     /// [`RecordError`].
-    pub fn resume(
+    pub(crate) fn reopen(
         directory: RunDirectory,
-        config: &Config,
+        config: &RunConfig,
     ) -> Result<(Self, Result<Option<Checkpoint>, RecordError>), RecordError> {
         let mut checkpoint = Checkpoint::read(&directory.path(names::CHECKPOINT));
         version::stamp(directory.root())?;
         // When to stop may have changed, and the next resume is to know.
         beginning::write_config(&directory, config)?;
-        let mut recorder = Self::open(directory)?;
+        let mut recorder = Self::open(directory, config)?;
         if let Ok(Some(Checkpoint { record, .. })) = &checkpoint {
             let generation = record.generation;
             let rows = recorder.evaluations.keep_while(|row| row.generation <= generation)?;
@@ -106,17 +107,17 @@ impl Recorder {
     }
 
     /// Opens the record as it is.
-    pub(crate) fn open(directory: RunDirectory) -> Result<Self, RecordError> {
+    pub(crate) fn open(directory: RunDirectory, config: &RunConfig) -> Result<Self, RecordError> {
         let observations = directory.path(names::OBSERVATIONS);
-        let screening = beginning::read_screening(directory.root())?;
-        let further = match (screening.ladder, screening.compares_work) {
-            (None, _) => &[][..],
+        let further = match (config.ladder, config.compares_work()) {
+            (false, _) => &[][..],
             (_, false) => &[beginning::WORK_COLUMN],
             (_, true) => &[beginning::WORK_COLUMN, "work_ratio", "counters"],
         };
         let evaluations = Table::with_columns(&directory.path(names::EVALUATIONS), further)?;
         Ok(Recorder {
-            screening,
+            has_ladder: config.ladder,
+            compares_work: config.compares_work(),
             work: BTreeMap::new(),
             checkpointed: None,
             log: ObservationLog::open(&observations.join(OBSERVATION_LOG))?,
@@ -135,11 +136,6 @@ impl Recorder {
     /// The run directory.
     pub fn directory(&self) -> &RunDirectory {
         &self.directory
-    }
-
-    /// How the run screens its scripts.
-    pub(crate) fn screening(&self) -> &Screening {
-        &self.screening
     }
 
     /// Ends the recording, and keeps the lock.

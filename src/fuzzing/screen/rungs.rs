@@ -54,7 +54,8 @@ pub(crate) struct Rungs {
 impl Rungs {
     /// Those of a run with this `limit`, from the solvers' runs on a trivial script and the target's on a few of the run's.
     pub(crate) fn calibrated(
-        (solver, references): (&Solver, &References),
+        solver: &Solver,
+        references: &References,
         scripts: &[Script],
         limit: Duration,
         interrupt: &Interrupt,

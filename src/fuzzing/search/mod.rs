@@ -13,4 +13,4 @@ mod variant;
 
 pub(crate) use objectives::dominates;
 pub use objectives::{Measured, Objectives};
-pub use variant::{CoverageObjective, Crowding, Strategy, TimeObjective, UnknownVariant, Variant};
+pub(crate) use variant::Variant;

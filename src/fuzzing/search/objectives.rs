@@ -1,7 +1,5 @@
 //! The objectives of an individual, and the only place that knows which way each of them points.
 
-use super::variant::{TimeObjective, Variant};
-
 /// What was measured of an individual, in natural units and directions.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Measured {
@@ -22,18 +20,6 @@ pub struct Objectives(pub [f64; 3]);
 impl Objectives {
     /// How many objectives there are; one that a variant does without is constant.
     pub const COUNT: usize = 3;
-
-    /// The point that `variant` makes of what was measured (paper IV.B). An objective that the variant leaves out is
-    /// zero for everybody, which takes it out of dominance, of crowding and of hypervolume alike.
-    pub fn of(measured: &Measured, variant: Variant) -> Self {
-        let time = match variant.time_objective() {
-            TimeObjective::Difference => measured.t_score,
-            TimeObjective::Target => measured.target_seconds,
-        };
-        let coverage = if variant.uses_coverage() { measured.coverage_score } else { 0.0 };
-        let simplicity = if variant.uses_complexity() { -measured.complexity } else { 0.0 };
-        Objectives([time, coverage, simplicity])
-    }
 
     /// The runtime objective, seconds.
     pub fn time(self) -> f64 {
@@ -61,21 +47,6 @@ pub(crate) fn dominates<P: AsRef<[f64]>>(one: &P, other: &P) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    const MEASURED: Measured =
-        Measured { target_seconds: 5.0, t_score: 9.98269, coverage_score: 120.0, complexity: 11.0 };
-
-    #[test]
-    fn each_variant_takes_its_objectives() {
-        let of = |variant| Objectives::of(&MEASURED, variant).0;
-        assert_eq!(of(Variant::Default), [9.98269, 120.0, -11.0]);
-        assert_eq!(of(Variant::DefaultCrowding), [9.98269, 120.0, -11.0]);
-        assert_eq!(of(Variant::OnlyTime), [5.0, 120.0, -11.0]);
-        assert_eq!(of(Variant::NoCoverage), [9.98269, 0.0, -11.0]);
-        assert_eq!(of(Variant::NoComplexity), [9.98269, 120.0, 0.0]);
-        assert_eq!(of(Variant::StringFuzz), [5.0, 0.0, 0.0]);
-        assert_eq!(of(Variant::StringFuzzRuntimeDifference), [9.98269, 0.0, 0.0]);
-    }
 
     #[test]
     fn dominance_needs_one_strictly_better_and_none_worse() {

@@ -1,4 +1,4 @@
-//! The variants of the search, as data: those that the paper compares (IV.B), and our own.
+//! The variants of the search: those that the paper compares (IV.B), and our own. `campaign/preset.rs` has their parts.
 
 use std::fmt;
 use std::str::FromStr;
@@ -8,215 +8,130 @@ use serde::{Deserialize, Serialize};
 use super::single_objective::TIMINGS;
 use crate::solvers::evaluate::individual::Needs;
 
-/// One way to search. Names on the command line are in kebab case.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Default, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Variant {
-    /// `MulStringFuzz`: three objectives, trace crowding.
-    #[default]
-    #[serde(alias = "paper")]
-    Default,
-    /// The target's own time in place of the runtime difference.
+/// One way to search.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "&str")]
+pub(crate) enum Variant {
+    /// MulStringFuzz: three objectives, and trace crowding.
+    Paper,
+    /// The target's own time replaces the runtime difference.
     OnlyTime,
-    /// Without the coverage objective.
     NoCoverage,
-    /// Without the complexity objective.
     NoComplexity,
-    /// NSGA-II's own crowding distance in place of trace crowding.
+    /// NSGA-II's own crowding distance replaces trace crowding.
     DefaultCrowding,
-    /// The `StringFuzz` baseline, `stringbreak`: single-objective on the target's time, no crossover.
-    #[serde(rename = "stringfuzz")]
+    /// StringFuzz's `stringbreak`: the target's time is the only objective, and there is no crossover.
     StringFuzz,
-    /// The `StringFuzz` baseline on the runtime difference.
-    #[serde(rename = "stringfuzz-runtime-difference")]
     StringFuzzRuntimeDifference,
-    /// The control: every individual is freshly generated; survival as in [`Variant::Default`].
+    /// The paper's survival among fresh scripts.
     Random,
-    /// Not the paper's: [`Variant::Default`], but each fresh script leaves out operators of its own, and a quarter of
-    /// every generation is fresh; timeouts are equal, covered lines count by rarity, and `StringFuzz`'s transformers are
-    /// among the mutations.
+    /// The paper's search on a swarm of generators, with coverage by rarity.
     Swarm,
-    /// Not the paper's: the fresh scripts and mutations of [`Variant::Swarm`], but of each kind of script the best one is
-    /// kept, whatever the others are.
+    /// Mostly fresh scripts. The best script of each set of operators survives.
     Diverse,
+    /// NSGA-II on the solvers' own counts of work.
+    Work,
+    WorkNoDifference,
+    WorkNoCoverage,
+    WorkNoComplexity,
+    WorkNoCrowding,
+    WorkNoProbes,
+    /// A control: only fresh scripts.
+    Fresh,
+    /// A control: only small scripts, the smallest first.
+    Smallest,
 }
 
-/// Which time a variant maximises.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TimeObjective {
-    /// Eq. 1: target time plus its lead over the reference.
-    Difference,
-    /// The target's CPU time alone.
-    Target,
-}
-
-/// What covered lines count for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CoverageObjective {
-    /// Algorithm 2: a line that no run executed before pays once, and a known one little.
-    Reward,
-    /// A line pays the more, the fewer of parents and offspring run it; scored anew in every generation.
-    Rarity,
-}
-
-/// How survivors of one front are told apart.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Crowding {
-    /// Eq. 4: one minus the mean trace similarity to the rest of the front.
-    Trace,
-    /// NSGA-II's distance in objective space.
-    Distance,
-}
-
-/// Where offspring come from and who survives.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Strategy {
-    /// Tournaments, crossover and mutation; NSGA-II survival.
-    Nsga2,
-    /// `stringbreak`: mutation of random survivors; the slowest survive
-    /// ([`single_objective`](crate::fuzzing::search::single_objective)).
-    SingleObjective,
-    /// Fresh scripts; NSGA-II survival.
-    Random,
-    /// Crossover and mutation of the elites of cells, those the more often whose offspring lead somewhere; the best of each
-    /// cell survives ([`elites`](crate::fuzzing::search::elites)).
-    Elites,
-}
+/// The names on the command line and in records.
+const NAMES: [(Variant, &str); 19] = [
+    // Records keep the name from when this was the default.
+    (Variant::Paper, "default"),
+    (Variant::OnlyTime, "only-time"),
+    (Variant::NoCoverage, "no-coverage"),
+    (Variant::NoComplexity, "no-complexity"),
+    (Variant::DefaultCrowding, "default-crowding"),
+    (Variant::StringFuzz, "stringfuzz"),
+    (Variant::StringFuzzRuntimeDifference, "stringfuzz-runtime-difference"),
+    (Variant::Random, "random"),
+    (Variant::Swarm, "swarm"),
+    (Variant::Diverse, "diverse"),
+    (Variant::Paper, "paper"),
+    (Variant::Work, "work"),
+    (Variant::WorkNoDifference, "work-no-difference"),
+    (Variant::WorkNoCoverage, "work-no-coverage"),
+    (Variant::WorkNoComplexity, "work-no-complexity"),
+    (Variant::WorkNoCrowding, "work-no-crowding"),
+    (Variant::WorkNoProbes, "work-no-probes"),
+    (Variant::Fresh, "fresh"),
+    (Variant::Smallest, "smallest"),
+];
 
 impl Variant {
-    /// All variants, in the paper's order, the control behind them and our own last.
-    pub const ALL: [Variant; 10] = [
-        Variant::Default,
-        Variant::OnlyTime,
-        Variant::NoCoverage,
-        Variant::NoComplexity,
-        Variant::DefaultCrowding,
-        Variant::StringFuzz,
-        Variant::StringFuzzRuntimeDifference,
-        Variant::Random,
-        Variant::Swarm,
-        Variant::Diverse,
-    ];
-
-    /// The name on the command line and in records.
-    pub fn name(self) -> &'static str {
-        match self {
-            Variant::Default => "default",
-            Variant::OnlyTime => "only-time",
-            Variant::NoCoverage => "no-coverage",
-            Variant::NoComplexity => "no-complexity",
-            Variant::DefaultCrowding => "default-crowding",
-            Variant::StringFuzz => "stringfuzz",
-            Variant::StringFuzzRuntimeDifference => "stringfuzz-runtime-difference",
-            Variant::Random => "random",
-            Variant::Swarm => "swarm",
-            Variant::Diverse => "diverse",
-        }
+    pub(crate) fn name(self) -> &'static str {
+        NAMES.iter().find(|(variant, _)| *variant == self).expect("every variant has a name").1
     }
 
-    /// The time it maximises.
-    pub fn time_objective(self) -> TimeObjective {
-        match self {
-            Variant::OnlyTime | Variant::StringFuzz => TimeObjective::Target,
-            _ => TimeObjective::Difference,
-        }
+    /// Whether it is `work`, or `work` without one part.
+    pub(crate) fn is_work(self) -> bool {
+        use Variant::{Work, WorkNoComplexity, WorkNoCoverage, WorkNoCrowding, WorkNoDifference, WorkNoProbes};
+        matches!(self, Work | WorkNoDifference | WorkNoCoverage | WorkNoComplexity | WorkNoCrowding | WorkNoProbes)
     }
 
-    /// How it crowds.
-    pub fn crowding(self) -> Crowding {
-        match self {
-            Variant::DefaultCrowding
-            | Variant::StringFuzz
-            | Variant::StringFuzzRuntimeDifference
-            | Variant::Diverse => Crowding::Distance,
-            _ => Crowding::Trace,
-        }
+    pub(crate) fn is_stringfuzz(self) -> bool {
+        matches!(self, Variant::StringFuzz | Variant::StringFuzzRuntimeDifference)
     }
 
-    /// How it makes offspring and chooses survivors.
-    pub fn strategy(self) -> Strategy {
-        match self {
-            Variant::StringFuzz | Variant::StringFuzzRuntimeDifference => Strategy::SingleObjective,
-            Variant::Random => Strategy::Random,
-            Variant::Diverse => Strategy::Elites,
-            _ => Strategy::Nsga2,
-        }
+    /// Whether it cannot run without the ladder of limits.
+    pub(crate) fn needs_ladder(self) -> bool {
+        self.is_work() || matches!(self, Variant::Fresh | Variant::Smallest)
     }
 
-    /// What covered lines count for; none if coverage is no objective (it may be measured all the same).
-    pub fn coverage_objective(self) -> Option<CoverageObjective> {
-        match self {
-            Variant::Swarm => Some(CoverageObjective::Rarity),
-            // Most scripts are alone in their cells, so that lines decide next to nothing for what observed runs cost.
-            Variant::Diverse | Variant::NoCoverage => None,
-            _ if self.strategy() == Strategy::SingleObjective => None,
-            _ => Some(CoverageObjective::Reward),
-        }
+    /// Whether it gives most scripts up early: by the ladder, or else when the reference is slow. The others rank by Eq. 1,
+    /// which needs both times in full.
+    pub(crate) fn screens(self) -> bool {
+        self.needs_ladder() || self == Variant::Diverse
     }
 
-    /// Whether coverage is an objective.
-    pub fn uses_coverage(self) -> bool {
-        self.coverage_objective().is_some()
+    /// Whether it is neither the paper's nor the paper's control. Its fresh scripts then come from a swarm, and StringFuzz's
+    /// transformers are among its mutations. All its timeouts beside a quick reference are equal, because the reference's
+    /// milliseconds vary from run to run.
+    pub(crate) fn is_ours(self) -> bool {
+        self.screens() || self == Variant::Swarm
     }
 
-    /// Whether the search needs what observed runs show: lines or traces. They are measured in every variant that has
-    /// an instrumented target, but a search that looks at neither is not charged for them.
-    pub fn observes(self) -> bool {
-        self.uses_coverage() || self.crowding() == Crowding::Trace
+    /// Whether objectives decide which scripts have offspring.
+    pub(crate) fn breeds_by_objectives(self) -> bool {
+        self.is_work() || !(self.screens() || self.is_stringfuzz() || self == Variant::Random)
     }
 
-    /// Which runs the search looks at: the reference's only where the runtime difference is its objective.
-    pub fn needs(self) -> Needs {
-        Needs { reference: self.time_objective() == TimeObjective::Difference, observed: self.observes() }
+    /// Whether it maximises the target's time, and not the runtime difference.
+    pub(crate) fn ignores_reference(self) -> bool {
+        matches!(self, Variant::OnlyTime | Variant::StringFuzz)
     }
 
-    /// How often the target is timed on each script, of which the median counts: once, but as often as `stringbreak` does
-    /// where that is the search, unless the user says how often. It has to see through the noise of a clock.
-    pub fn timings(self) -> u32 {
-        if self.strategy() == Strategy::SingleObjective { TIMINGS } else { 1 }
+    /// Whether the lines of an instrumented target are an objective.
+    pub(crate) fn uses_lines(self) -> bool {
+        !(self.screens() || self.is_stringfuzz() || self == Variant::NoCoverage)
     }
 
-    /// Whether fresh scripts come from a swarm of configurations ([`Swarm`](crate::smt::generator::Swarm)).
-    pub fn uses_swarm(self) -> bool {
-        self.is_ours()
+    /// Whether a line scores by its rarity among parents and offspring, and not by Algorithm 2.
+    pub(crate) fn scores_rarity(self) -> bool {
+        self == Variant::Swarm
     }
 
-    /// Whether all targets that ran out where the reference was quick are equally slow. Else the order among them is that of
-    /// the reference's milliseconds, which vary from run to run, and decides who survives. Not so in the paper's variants.
-    pub fn saturates(self) -> bool {
-        self.is_ours()
+    /// Whether it crowds by Eq. 4.
+    pub(crate) fn uses_traces(self) -> bool {
+        !(self.screens() || self.is_stringfuzz() || self == Variant::DefaultCrowding)
     }
 
-    /// Whether `StringFuzz`'s transformers are among the mutations of offspring, beside the paper's seven.
-    pub fn uses_transformers(self) -> bool {
-        self.is_ours()
+    /// The runs that it looks at, and is charged for.
+    pub(crate) fn needs(self) -> Needs {
+        Needs { reference: !self.ignores_reference(), observed: self.uses_lines() || self.uses_traces() }
     }
 
-    /// Whether a script is given up early when the reference is slow on it
-    /// ([`Evaluator::frugal`](crate::solvers::evaluate::Evaluator::frugal)). NSGA-II ranks by Eq. 1, which needs both times in full.
-    pub fn is_frugal(self) -> bool {
-        self.strategy() == Strategy::Elites
-    }
-
-    /// Whether it is none of the paper's.
-    fn is_ours(self) -> bool {
-        matches!(self, Variant::Swarm | Variant::Diverse)
-    }
-
-    /// The share of every generation after the first that is fresh scripts in place of children. None in the paper's
-    /// variants.
-    pub fn immigrants(self) -> f64 {
-        match self {
-            Variant::Swarm => 0.25,
-            // Children of a slow script mostly show its defect again, and those of a quick one are slow less often than fresh scripts.
-            Variant::Diverse => 0.75,
-            _ => 0.0,
-        }
-    }
-
-    /// Whether complexity is an objective.
-    pub fn uses_complexity(self) -> bool {
-        self.strategy() != Strategy::SingleObjective && self != Variant::NoComplexity
+    /// How often it times the target on each script, unless the user says otherwise. The median counts.
+    pub(crate) fn timings(self) -> u32 {
+        if self.is_stringfuzz() { TIMINGS } else { 1 }
     }
 }
 
@@ -226,17 +141,26 @@ impl fmt::Display for Variant {
     }
 }
 
-/// A name that is no variant's.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("`{0}` is no variant; choose one of {list}", list = Variant::ALL.map(Variant::name).join(", "))]
-pub struct UnknownVariant(pub String);
-
 impl FromStr for Variant {
-    type Err = UnknownVariant;
+    type Err = String;
 
-    fn from_str(name: &str) -> Result<Self, UnknownVariant> {
-        let name = if name == "paper" { Variant::Default.name() } else { name };
-        Variant::ALL.into_iter().find(|variant| variant.name() == name).ok_or_else(|| UnknownVariant(name.to_owned()))
+    fn from_str(name: &str) -> Result<Self, String> {
+        let found = NAMES.iter().find(|(_, it)| *it == name).map(|(variant, _)| *variant);
+        found.ok_or_else(|| format!("`{name}` is no variant; choose one of {}", NAMES.map(|(_, it)| it).join(", ")))
+    }
+}
+
+impl TryFrom<String> for Variant {
+    type Error = String;
+
+    fn try_from(name: String) -> Result<Self, String> {
+        name.parse()
+    }
+}
+
+impl From<Variant> for &'static str {
+    fn from(variant: Variant) -> Self {
+        variant.name()
     }
 }
 
@@ -245,60 +169,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_baselines_and_the_elites_do_without_observation() {
-        let without: Vec<_> = Variant::ALL.into_iter().filter(|variant| !variant.observes()).collect();
-        assert_eq!(without, [Variant::StringFuzz, Variant::StringFuzzRuntimeDifference, Variant::Diverse]);
-    }
-
-    #[test]
-    fn only_a_search_by_the_difference_needs_the_reference() {
-        let without: Vec<_> = Variant::ALL.into_iter().filter(|variant| !variant.needs().reference).collect();
-        assert_eq!(without, [Variant::OnlyTime, Variant::StringFuzz]);
+    fn names_read_back_and_serde_agrees_with_display() {
+        for (variant, name) in NAMES {
+            assert_eq!(name.parse(), Ok(variant));
+            assert_eq!(serde_json::to_value(variant).unwrap(), variant.to_string());
+        }
+        assert!("fast".parse::<Variant>().unwrap_err().contains("work-no-probes"));
     }
 
     #[test]
     fn what_is_ours_is_in_none_of_the_papers_variants() {
-        for variant in &Variant::ALL[..8] {
-            assert!(!variant.saturates() && !variant.uses_transformers() && !variant.uses_swarm(), "{variant}");
-            assert_ne!(variant.coverage_objective(), Some(CoverageObjective::Rarity), "{variant}");
-            assert_ne!(variant.strategy(), Strategy::Elites, "{variant}");
-            assert_eq!(variant.immigrants(), 0.0, "{variant}");
-        }
-    }
-
-    #[test]
-    fn names_read_back_and_serde_agrees_with_display() {
-        for variant in Variant::ALL {
-            assert_eq!(variant.name().parse(), Ok(variant));
-            assert_eq!(serde_json::to_value(variant).unwrap(), variant.name());
-        }
-        assert!("fast".parse::<Variant>().unwrap_err().to_string().contains("default-crowding"));
-    }
-
-    #[test]
-    fn the_control_and_our_own_variants_search_in_their_own_ways() {
-        for (variant, strategy, coverage, immigrants) in [
-            (Variant::Random, Strategy::Random, Some(CoverageObjective::Reward), 0.0),
-            (Variant::Swarm, Strategy::Nsga2, Some(CoverageObjective::Rarity), 0.25),
-            (Variant::Diverse, Strategy::Elites, None, 0.75),
-        ] {
-            assert_eq!(variant.strategy(), strategy, "{variant}");
-            assert_eq!(variant.coverage_objective(), coverage, "{variant}");
-            assert_eq!(variant.immigrants(), immigrants, "{variant}");
-        }
-        for variant in [Variant::Swarm, Variant::Diverse] {
-            assert!(variant.saturates() && variant.uses_transformers() && variant.uses_swarm(), "{variant}");
-        }
-    }
-
-    #[test]
-    fn only_the_elites_give_a_script_up_early() {
-        let frugal: Vec<_> = Variant::ALL.into_iter().filter(|variant| variant.is_frugal()).collect();
-        assert_eq!(frugal, [Variant::Diverse]);
-    }
-
-    #[test]
-    fn a_variant_is_shown_by_its_name_in_the_width_that_is_asked_for() {
-        assert_eq!(format!("{0}|{0:>11}", Variant::OnlyTime), "only-time|  only-time");
+        let ours = NAMES.into_iter().filter(|(variant, _)| variant.is_ours() && !variant.is_work());
+        assert_eq!(ours.map(|(_, name)| name).collect::<Vec<_>>(), ["swarm", "diverse", "fresh", "smallest"]);
     }
 }

@@ -3,17 +3,15 @@
 use std::path::Path;
 
 use super::{Fuzzing, Kind, Newest, Phase, Standing, newest, since, written};
-use crate::fuzzing::config::{Config, Settings};
 use crate::fuzzing::record::format::{DefectState, GenerationRow, Summary};
-use crate::fuzzing::record::{read_defects, read_lessons, read_screening, read_summary};
+use crate::fuzzing::record::{read_config, read_defects, read_lessons, read_summary};
 use crate::support::storage::{RecordError, names, read_rows};
 
 /// Over so many generations the growth of coverage is told.
 const RECENT: usize = 10;
 
 pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
-    let path = folder.join(names::CONFIG);
-    let config = Settings::read(&path).and_then(Config::resolve).map_err(|error| RecordError::damaged(&path, error))?;
+    let config = read_config(folder)?;
     let generations: Vec<GenerationRow> = read_rows(&folder.join(names::GENERATIONS))?;
     // A run that goes on keeps the summary of its last stop until it ends.
     let evaluated = generations.last().map_or(0, |last| last.total_evaluations);
@@ -29,7 +27,7 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
     let mut told = Fuzzing {
         target: config.target.clone(),
         reference: config.reference.clone(),
-        variant: read_screening(folder)?.variant_name(&config).to_owned(),
+        variant: config.variant.name().to_owned(),
         seed: config.seed,
         confirmed: count(DefectState::Confirmed),
         candidates: count(DefectState::Candidate),

@@ -256,7 +256,7 @@ fn run_cells(arm: &str, run: &Run) -> Vec<Cell> {
         Cell::text(&run.label),
         Cell::text(arm),
         Cell::text(run.variant()),
-        Cell::number(&run.config.seed.to_string(), run.config.seed as f64),
+        Cell::number(&run.description.seed.to_string(), run.description.seed as f64),
         Cell::text(summary.map_or("not finished", |summary| summary.stop_reason.as_str())),
         Cell::count(evaluations as u64),
         Cell::count(run.sums.invalid as u64),

@@ -39,7 +39,7 @@ pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
             "<details class=\"fold\"><summary><b>{}</b>: {}, seed {}, stopped by: {}</summary>",
             escape(&run.label),
             run.variant(),
-            run.config.seed,
+            run.description.seed,
             escape(state)
         );
         let root = relative(page, &run.root);
@@ -60,19 +60,12 @@ pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
                 "<p class=\"missing\">It was not recorded: the run was killed before it wrote environment.json.</p>",
             );
         }
-        let variant =
-            run.screening.variant.as_ref().map(|it| format!(" --variant {}", escape(&quote(it)))).unwrap_or_default();
-        let _ = write!(
-            out,
-            "<p>Configuration (config.toml); <code>mulstringfuzz fuzz --config config.toml{variant} --out NEW</code> runs it again:</p>"
+        out.push_str(
+            "<p>Configuration; saved as config.toml, <code>mulstringfuzz fuzz --config config.toml --out NEW</code> runs it again:</p>",
         );
-        copyable(out, "toml", &escape(&run.config_text));
-        if !run.screening.further_references.is_empty() {
-            let all = std::iter::once(&run.config.reference).chain(&run.screening.further_references);
-            let options: Vec<String> = all.map(|name| format!("--reference {}", quote(name))).collect();
-            out.push_str("<p>The file names only the first reference. Outside of the run's folder, add:</p>");
-            copyable(out, "shell", &escape(&options.join(" ")));
-        }
+        // The file of an earlier format may lack the variant and the further references.
+        let whole = run.description.screening.and_then(|_| run.description.to_toml().ok());
+        copyable(out, "toml", &escape(whole.as_ref().unwrap_or(&run.config_text)));
         out.push_str("</details>\n");
     }
 }

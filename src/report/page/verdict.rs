@@ -114,7 +114,7 @@ fn sentence(study: &Study) -> String {
         1 => format!("1 wrong answer, model or crash was found, in {whose}"),
         count => format!("{count} wrong answers, models or crashes were found, in {whose}"),
     };
-    let targets = study.distinct(|run| run.config.target.clone());
+    let targets = study.distinct(|run| run.description.target.clone());
     format!("{} {} {slow}; {wrong}.", targets.join(" and "), if targets.len() == 1 { "has" } else { "have" })
 }
 
@@ -146,12 +146,12 @@ fn facts(study: &Study) -> Vec<(&'static str, Vec<String>)> {
         })
     };
     let machine = |run: &Run| run.environment.as_ref().map_or("unknown".into(), |known| known.machine.to_string());
-    let mut references = solver("reference", |run| run.config.reference.clone());
-    references.extend(study.distinct(|run| run.screening.further_references.clone()).concat());
+    let mut references = solver("reference", |run| run.description.reference.clone());
+    references.extend(study.distinct(|run| run.description.further_references.clone()).concat());
     let mut facts = vec![
-        ("target", solver("target", |run| run.config.target.clone())),
+        ("target", solver("target", |run| run.description.target.clone())),
         ("reference", references),
-        ("instrumented", solver("instrumented", |run| run.config.instrumented.clone().unwrap_or("none".into()))),
+        ("instrumented", solver("instrumented", |run| run.description.instrumented.clone().unwrap_or("none".into()))),
         ("variants", study.distinct(|run| run.variant().to_owned())),
         ("search limit", study.distinct(limits)),
         ("machine", study.distinct(machine)),
@@ -167,7 +167,7 @@ fn facts(study: &Study) -> Vec<(&'static str, Vec<String>)> {
 }
 
 fn limits(run: &Run) -> String {
-    format!("{} s of CPU time, {} scripts per generation", short(run.limit_seconds()), run.config.population)
+    format!("{} s of CPU time, {} scripts per generation", short(run.limit_seconds()), run.description.population)
 }
 
 fn warnings(study: &Study) -> Vec<String> {
@@ -223,12 +223,12 @@ fn warnings(study: &Study) -> Vec<String> {
             warnings.push(format!("Runs differ in {what}, so they are not comparable: {}.", values.join("; ")));
         }
     };
-    differ("the target", study.distinct(|run| run.config.target.clone()));
-    differ("the reference", study.distinct(|run| run.config.reference.clone()));
+    differ("the target", study.distinct(|run| run.description.target.clone()));
+    differ("the reference", study.distinct(|run| run.description.reference.clone()));
     differ("the limit", study.distinct(|run| format!("{} s", short(run.limit_seconds()))));
     // An experiment may be about populations.
     if study.experiments.is_empty() {
-        differ("the population", study.distinct(|run| run.config.population.to_string()));
+        differ("the population", study.distinct(|run| run.description.population.to_string()));
     }
     if !are_charged_alike(study) {
         differ("the budget", study.distinct(budget));
@@ -240,7 +240,7 @@ fn warnings(study: &Study) -> Vec<String> {
     let twice = study
         .arms
         .iter()
-        .filter(|arm| arm.runs.iter().map(|run| run.config.seed).collect::<BTreeSet<_>>().len() < arm.runs.len());
+        .filter(|arm| arm.runs.iter().map(|run| run.description.seed).collect::<BTreeSet<_>>().len() < arm.runs.len());
     for arm in twice {
         let label = study.label(arm);
         warnings.push(format!("{label}: several runs have the same seed, so they are not independent repeats."));
@@ -259,7 +259,7 @@ fn are_charged_alike(study: &Study) -> bool {
 }
 
 fn budget(run: &Run) -> String {
-    let stop = &run.config.stop;
+    let stop = &run.description.stop;
     let mut parts = Vec::new();
     parts.extend(stop.solver_budget.map(|budget| format!("{} s of solver CPU time", short(budget.as_secs_f64()))));
     parts.extend(stop.budget.map(|budget| format!("{} s by the clock", short(budget.as_secs_f64()))));

@@ -48,11 +48,11 @@ fn lack(pools: &[Pool]) -> Option<String> {
 
 /// What a reader must know of the times of a search that gives scripts up early.
 pub(super) fn given_up(study: &Study) -> &'static str {
-    if study.runs().any(|run| run.screening.ladder.is_some()) {
+    if study.runs().any(|run| run.description.ladder) {
         " The search only screened: its times may lack a solver's start, most scripts were not given to the \
          reference, and the target ran to the full limit only where a reference answered. Runs that were stopped \
          count as unsolved, and plots of both solvers have only the scripts that both ran."
-    } else if study.runs().any(|run| run.config.variant.is_frugal()) {
+    } else if study.runs().any(|run| run.description.variant.screens()) {
         " The search stopped the reference after an eighth of the limit, and then the target too: such runs count as unsolved, \
          although more time might have been enough."
     } else {
@@ -75,7 +75,7 @@ fn source(study: &Study, pools: &[Pool]) -> String {
             count(measured, "run")
         )
     };
-    let is_cut = study.runs().any(|run| run.result_set.is_empty() && run.config.variant.is_frugal());
+    let is_cut = study.runs().any(|run| run.result_set.is_empty() && run.description.variant.screens());
     let cut = if is_cut { given_up(study) } else { "" };
     format!("CPU time; {whence}; limit {limits}. Result sets of {}, repeats pooled.{cut}", pooled(study))
 }

@@ -140,9 +140,9 @@ impl Study {
             let first = names.next().unwrap_or(role);
             if names.all(|name| name == first) { first } else { role }
         };
-        let has_several = self.runs().any(|run| !run.screening.further_references.is_empty());
-        let reference = if has_several { "references" } else { one(|run| &run.config.reference, "reference") };
-        (one(|run| &run.config.target, "target"), reference)
+        let has_several = self.runs().any(|run| !run.description.further_references.is_empty());
+        let reference = if has_several { "references" } else { one(|run| &run.description.reference, "reference") };
+        (one(|run| &run.description.target, "target"), reference)
     }
 
     /// All different values that runs have, in ascending order.

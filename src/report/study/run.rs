@@ -6,16 +6,17 @@ use std::path::{Path, PathBuf};
 use super::evaluations::{Evaluations, Sums, is_sampled};
 use super::instance_in;
 use super::triaged::Triaged;
+use crate::compat::run::config::Config;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::reports::CauseReport;
 use crate::defects::store::views::{CLUSTERS, causes_in};
 use crate::experiments::Discovery;
-use crate::fuzzing::config::{Config, Screening, Settings};
+use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::{
     DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary,
 };
 use crate::fuzzing::record::{
-    RecordedDefect, read_defects, read_environment, read_members, read_screening, read_summary,
+    RecordedDefect, config_of_run, read_defects, read_environment, read_members, read_summary,
 };
 use crate::report::error::ReportError;
 use crate::solvers::evaluate::runtime::{is_solved_as_recorded, ran_out_as_recorded};
@@ -29,7 +30,7 @@ pub struct Run {
     pub root: PathBuf,
     /// What it is called in the report: `ARM/NNN`, or its directory's name.
     pub label: String,
-    /// What decided it.
+    /// What decided it, as far as the released type can say it.
     pub config: Config,
     /// The text of its `config.toml`.
     pub config_text: String,
@@ -62,8 +63,8 @@ pub struct Run {
     pub(in crate::report) stride: u32,
     /// The work ratio and the number of counters of the members that have both.
     pub(in crate::report) work: BTreeMap<u32, [f64; 2]>,
-    /// How it screened its scripts.
-    pub(in crate::report) screening: Screening,
+    /// All that decided it.
+    pub(in crate::report) description: RunConfig,
     /// Whether its defects are those of its triage and not of `defects/`: in experiments, and in formats 1 and 2.
     pub(in crate::report) counts_by_triage: bool,
     /// By the number of the defect.
@@ -93,7 +94,7 @@ pub struct Member {
 
 impl Run {
     pub(in crate::report) fn variant(&self) -> &str {
-        self.screening.variant_name(&self.config)
+        self.description.variant.name()
     }
 
     /// Whether a folder is a run directory in which something was evaluated.
@@ -108,8 +109,7 @@ impl Run {
     pub fn read(root: &Path, label: String) -> Result<Self, ReportError> {
         version::check(root)?;
         let config_path = root.join(names::CONFIG);
-        let config = Config::resolve(Settings::read(&config_path)?)?;
-        let screening = read_screening(root)?;
+        let description = config_of_run(RunOptions::read(&config_path)?, root)?;
         let config_text =
             std::fs::read_to_string(&config_path).map_err(|source| ReportError::Read { path: config_path, source })?;
         let environment = root.join(names::ENVIRONMENT).is_file().then(|| read_environment(root)).transpose()?;
@@ -128,21 +128,22 @@ impl Run {
         let triaged = Triaged::read(&triage)?;
         let has_defects = defects.iter().any(|it| it.record.state == DefectState::Confirmed);
         let counts_by_triage = triaged.is_some() && !(has_defects && root.join(names::STORE).is_file());
-        let work = if screening.compares_work { work_in(root, |id| wanted.contains(&id))? } else { BTreeMap::new() };
+        let work =
+            if description.compares_work() { work_in(root, |id| wanted.contains(&id))? } else { BTreeMap::new() };
         Ok(Run {
             work,
             counts_by_triage,
             causes: causes_in(&if counts_by_triage { triage.join(CLUSTERS) } else { root.join(names::DEFECTS) }),
             root: root.to_owned(),
             label,
-            config,
+            config: description.clone().into(),
             config_text,
             environment,
             summary,
             by_id,
             sums,
             stride,
-            screening,
+            description,
             evaluations,
             generations: read_rows(&root.join(names::GENERATIONS))?,
             front: if is_over { read_rows(&root.join(names::FRONT))? } else { Vec::new() },
@@ -167,7 +168,7 @@ impl Run {
 
     /// CPU seconds of a timing run; with a ladder, of its last step.
     pub fn limit_seconds(&self) -> f64 {
-        self.screening.ladder.map_or(self.config.limit, |rungs| rungs.last).as_secs_f64()
+        self.description.rungs().map_or(self.description.limit, |rungs| rungs.last).as_secs_f64()
     }
 
     /// CPU seconds that the search paid for so far.
@@ -209,7 +210,7 @@ impl Run {
             let rows = self.members.iter().filter_map(|id| self.evaluation(*id));
             let member = |row: &EvaluationRow| {
                 // The ladder stops a run early by its limit of work, or where no reference answers.
-                let is_stopped = self.screening.ladder.is_some() && row.target_result == Answer::Timeout.name();
+                let is_stopped = self.description.ladder && row.target_result == Answer::Timeout.name();
                 Member::of_search(
                     row,
                     self.limit_seconds().min(if is_stopped { row.target_seconds } else { f64::INFINITY }),

@@ -251,7 +251,7 @@ impl Terms {
     }
 
     /// The application of the operator of this name, if one takes these arguments.
-    pub(crate) fn applied(&mut self, name: &str, arguments: &[TermId]) -> Option<TermId> {
+    pub fn applied(&mut self, name: &str, arguments: &[TermId]) -> Option<TermId> {
         let sorts: Vec<Sort> = arguments.iter().map(|&argument| self.sort(argument)).collect();
         let (op, sort) = table().resolve(name, &[], &sorts).ok()?;
         Some(self.apply(op, arguments, sort))

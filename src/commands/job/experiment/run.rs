@@ -96,7 +96,7 @@ impl RunRequest {
         }
         let cores = || crate::support::threads::cores().get();
         let local = Local { worker: self.worker()?, jobs: jobs.map_or_else(cores, NonZeroUsize::get) };
-        Ok(local.run(folder, interrupt, &mut watch(console))?)
+        Ok(local.run_tasks(folder, interrupt, &mut watch(console))?)
     }
 
     /// Writes the tables of what is finished, and says what is not.

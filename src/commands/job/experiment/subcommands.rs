@@ -14,8 +14,8 @@ use crate::commands::job::triage::{Extent, TriageRequest, triaged};
 use crate::defects::hunt::parameters::{FormulaParameters, MutantParameters, StormParameters};
 use crate::defects::reports::List;
 use crate::experiments::task::{HuntOrder, Jobs};
-use crate::fuzzing::campaign::Reserve;
-use crate::fuzzing::config::Settings;
+use crate::fuzzing::campaign::{Extensions, Reserve};
+use crate::fuzzing::config::RunOptions;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
@@ -58,10 +58,11 @@ impl Jobs for Subcommands<'_> {
         Ok(SeedFiles::list(Path::new(""), paths)?.all())
     }
 
-    fn fuzz(&self, root: &Path, settings: Settings, threads: NonZeroUsize) -> anyhow::Result<()> {
+    fn fuzz(&self, root: &Path, settings: RunOptions, threads: NonZeroUsize) -> anyhow::Result<()> {
         let asked = Asked {
-            settings,
-            screening: fuzz::ScreeningAsked::default(),
+            options: settings,
+            prefers_work: false,
+            extensions: Extensions::default(),
             profiles: self.profiles,
             known: &[],
             jobs: threads.get(),

@@ -11,7 +11,7 @@ use crate::commands::job::recorded::recorded;
 use crate::commands::job::triage::{TriageRequest, triaged};
 use crate::defects::store::views::RunFolders;
 use crate::fuzzing::campaign::{Report, Reserve, StopReason, grace};
-use crate::fuzzing::config::Config;
+use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::Summary;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::stderr::say;
@@ -85,7 +85,7 @@ impl Afterwards<'_> {
     fn triage(
         &self,
         run: &mut RunFolders,
-        config: &Config,
+        config: &RunConfig,
         allowance: Option<Allowance>,
         interrupt: &Interrupt,
     ) -> anyhow::Result<()> {

@@ -12,7 +12,7 @@ use crate::defects::guard::recheck::{KnownDefect, recheck};
 use crate::defects::hunt::likeness::Likeness;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::store::{Session, Store};
-use crate::fuzzing::record::{read_screening, read_summary};
+use crate::fuzzing::record::read_summary;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::storage::{RunDirectory, names, read_json};
 
@@ -71,13 +71,14 @@ impl Earlier {
         if !Results::Run.are_in(path) {
             return entries(path, None)?.iter().try_for_each(|below| self.add(below));
         }
+        let config = recorded(path)?.0;
         // TOML has no larger numbers.
-        self.next_seed = self.next_seed.max(Some(recorded(path)?.0.seed.wrapping_add(1) % (1 << 63)));
-        let (screening, generations) =
-            (read_screening(path)?, read_summary(path)?.map_or(0, |summary| summary.generations));
+        self.next_seed = self.next_seed.max(Some(config.seed.wrapping_add(1) % (1 << 63)));
+        let generations = read_summary(path)?.map_or(0, |summary| summary.generations);
         // After some nights the smallest scripts are worth another try.
-        let reached = screening.small_skipped.wrapping_add(generations.wrapping_mul(screening.small_slots) as u16);
-        self.small_scripts = self.small_scripts.max(reached);
+        let reached =
+            config.screening.map(|it| it.small_skipped.wrapping_add(generations.wrapping_mul(it.small_slots) as u16));
+        self.small_scripts = self.small_scripts.max(reached.unwrap_or(0));
         self.add(&path.join(names::HUNT))
     }
 

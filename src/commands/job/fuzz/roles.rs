@@ -9,11 +9,13 @@ use crate::commands::job::recorded::{check_same, record};
 use crate::commands::job::solvers::{further_references, verifiers};
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::references::Reference;
-use crate::fuzzing::config::{Config, Resolved};
+use crate::defects::store::Solvers;
+use crate::fuzzing::bench::Bench;
+use crate::fuzzing::config::{Resolved, RunConfig};
 use crate::fuzzing::record::format::{Environment, LineTable, SolverRecord};
 use crate::smt::generator;
 use crate::solvers::evaluate::{Fusion, Instrumented};
-use crate::solvers::solver::fragments::rejected;
+use crate::solvers::solver::fragments::{LOGIC, rejected, shared_fragment};
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::{Following, Interrupt};
 use crate::solvers::solver::profile::SolverSpec;
@@ -24,7 +26,7 @@ use crate::support::failure::SolverUnusable;
 const NONE: &str = "none";
 
 /// The logic of a run's scripts, which its generator decides.
-pub(super) fn logic_of(config: &Config) -> &'static str {
+pub(super) fn logic_of(config: &RunConfig) -> &'static str {
     generator::logic_of(&config.generator).unwrap_or(generator::graded::LOGIC)
 }
 
@@ -68,12 +70,7 @@ impl Roles {
     /// # Errors
     /// A solver that is not installed, or does not work with its options; the instrumented one too, but as
     /// [`instrumented::for_run`] says.
-    pub(super) fn find(
-        config: &Config,
-        further: &[String],
-        profiles: Option<&Path>,
-        interrupt: &Interrupt,
-    ) -> anyhow::Result<Self> {
+    pub(super) fn find(config: &RunConfig, profiles: Option<&Path>, interrupt: &Interrupt) -> anyhow::Result<Self> {
         let cache = Cache::locate()?;
         let known = known_profiles(profiles, &cache)?;
         let get = |name: &str| -> anyhow::Result<Solver> {
@@ -84,7 +81,7 @@ impl Roles {
         let target = get(&config.target)?;
         let reference = get(&config.reference)?;
         [&target, &reference].into_iter().try_for_each(|solver| check_theories(solver, logic_of(config)))?;
-        let further = further_references(further, |name| {
+        let further = further_references(&config.further_references, |name| {
             let solver = get(name)?;
             check_theories(&solver, logic_of(config))?;
             Ok(solver)
@@ -96,8 +93,8 @@ impl Roles {
         let instrumented = match config.instrumented.as_deref() {
             Some(NONE) => None,
             Some(name) => Some(get(name)?),
-            None if !config.variant.uses_coverage() => None,
-            None => instrumented::for_run(&target, config.variant, (&known, &cache), &mut notes)?,
+            None if !config.variant.uses_lines() => None,
+            None => instrumented::for_run(&target, &known, &cache, &mut notes)?,
         };
         let coverage = cache.folder().join("coverage");
         let instrumented = instrumented.map(|solver| Instrumented::open(solver, &coverage, interrupt)).transpose()?;
@@ -105,28 +102,32 @@ impl Roles {
         Ok(Roles { target, reference, further, instrumented, verifiers, notes })
     }
 
+    /// Puts them to work.
+    pub(super) fn into_bench(self, config: &RunConfig, jobs: usize) -> anyhow::Result<Bench> {
+        let Roles { target, reference, further, instrumented, verifiers, .. } = self;
+        let fragment = shared_fragment(&target, &reference, generator::logic_of(&config.generator).unwrap_or(LOGIC))?;
+        Bench::new(Solvers { target, reference, further, verifiers, fragment }, instrumented, config, jobs)
+    }
+
     /// What the user should know of the solvers before the run begins.
     pub(super) fn notes(&self) -> &[String] {
         &self.notes
     }
 
-    /// Writes the versions of target and reference into a configuration where a name alone may mean another one tomorrow.
-    pub(super) fn pin(&self, config: &mut Config) {
+    /// Writes the versions of target and references into a configuration where a name alone may mean another one tomorrow.
+    pub(super) fn pin(&self, config: &mut RunConfig) {
         for (solver, name) in [(&self.target, &mut config.target), (&self.reference, &mut config.reference)] {
             if solver.profile.follows.is_some() {
                 *name = solver.label();
             }
         }
-    }
-
-    /// The names by which the further references are found again: as they were `asked` for, with a version where a name alone
-    /// may mean another one tomorrow.
-    pub(super) fn further_names(&self, asked: &[String]) -> Vec<String> {
-        let name = |(reference, asked): (&Reference, &String)| match reference {
-            Reference::Solver(prover) if prover.solver().profile.follows.is_some() => prover.solver().label(),
-            _ => asked.clone(),
-        };
-        self.further.iter().zip(asked).map(name).collect()
+        for (reference, name) in self.further.iter().zip(&mut config.further_references) {
+            if let Reference::Solver(prover) = reference
+                && prover.solver().profile.follows.is_some()
+            {
+                *name = prover.solver().label();
+            }
+        }
     }
 
     /// The instrumented solver's name, or the word for none: what the run goes on with when it is resumed.
@@ -138,13 +139,13 @@ impl Roles {
     ///
     /// # Errors
     /// When a limit is asked for and the solver has none.
-    pub(super) fn soft_limit(&self, config: &Config) -> anyhow::Result<u64> {
+    pub(super) fn soft_limit(&self, config: &RunConfig) -> anyhow::Result<u64> {
         let solver = self.instrumented.as_ref().map_or(&self.target, |it| &it.solver);
         soft_limit(solver, config.observe_soft_limit, config.observe_limit)
     }
 
     /// What both solvers accept, and whether observed `runs` write traces.
-    pub(super) fn resolved(&self, config: &Config) -> Resolved {
+    pub(super) fn resolved(&self, config: &RunConfig) -> Resolved {
         let rejected = rejected(&self.target, &self.reference);
         Resolved {
             target_dialect: self.target.profile.dialect,

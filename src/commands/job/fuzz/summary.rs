@@ -9,8 +9,8 @@ use crate::defects::hunt::outcome::names::HELPERS;
 use crate::defects::oracle::suspicion::Suspicion;
 use crate::defects::store::views::{HAS_CAUSE, causes_in};
 use crate::fuzzing::record::format::{Aftermath, EvaluationRow, Summary};
+use crate::fuzzing::record::read_config;
 use crate::fuzzing::record::read_records;
-use crate::fuzzing::record::read_screening;
 use crate::smt::smtlib::printer::assertions_in_brief;
 use crate::solvers::solver::installed::is_same_file;
 use crate::support::number::counted;
@@ -106,7 +106,7 @@ impl Fuzzed {
 
     /// A warning if fewer than one script in fifty gave the target real work.
     fn trivial(&self) -> Option<String> {
-        let first = read_screening(&self.root).ok()?.ladder?.first.as_secs_f64();
+        let first = read_config(&self.root).ok()?.rungs()?.first.as_secs_f64();
         let table = self.root.join(names::EVALUATIONS);
         let (all, rows) = (self.summary.evaluations as usize, each_row::<EvaluationRow>(&table).ok()?);
         let worked = rows.flatten().filter(|row| row.target_seconds >= first).take(all / 50).count();

@@ -18,7 +18,7 @@ use crate::defects::oracle::model_search;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::shape::shape;
 use crate::fuzzing::record::format::SuspectRow;
-use crate::fuzzing::record::{read_screening, read_suspects, suspect_path};
+use crate::fuzzing::record::{read_suspects, suspect_path};
 use crate::smt::operator::storm::Bounds;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
@@ -58,8 +58,7 @@ pub(super) fn judge_suspects(
         defect.shape = format!("{:032x}", shape(&script));
     }
     let suspects = scripts(root, suspects, resolved.target_dialect)?;
-    let (provers, helpers) =
-        provers(&config.target, &config.reference, &read_screening(root)?.further_references, profiles)?;
+    let (provers, helpers) = provers(&config.target, &config.reference, &config.further_references, profiles)?;
     let provers: Vec<&dyn Prover> = provers.iter().map(|prover| prover as &dyn Prover).collect();
     let Allowance { cpu, deadline, jobs } = allowance;
     let pool = crate::support::threads::thread_pool(jobs.get())?;

@@ -15,7 +15,7 @@ use crate::commands::job::recorded::recorded;
 use crate::defects::known::{self, Pattern};
 use crate::defects::store::reuse::{Begun, Inputs};
 use crate::defects::store::views::{CLUSTERS, JSON, LIST};
-use crate::defects::store::{Examine, Found, Session, Setting, Store, Stored, import};
+use crate::defects::store::{Examine, Found, Session, Store, Stored, import};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::duration::format_duration;
@@ -93,7 +93,7 @@ pub(super) fn known_patterns(args: &TriageRequest) -> anyhow::Result<Vec<Pattern
 pub(super) fn inputs(args: &TriageRequest) -> anyhow::Result<Inputs> {
     let (instances, mut inputs) = (instances_of(&args.inputs, true)?, Inputs::default());
     for root in runs_of_these_solvers(args) {
-        inputs.add_run(import::of_run(&root, &Setting::of_run(&recorded(&root)?.0))?);
+        inputs.add_run(import::of_run(&root, &recorded(&root)?.0.store_setting())?);
     }
     for instance in instances {
         let (path, name) = (&instance.path, instance.name);

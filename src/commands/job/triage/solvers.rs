@@ -7,7 +7,7 @@ use crate::defects::explain::explainer::{Explainer, Limits, Observed};
 use crate::defects::known::Pattern;
 use crate::defects::oracle::performance::ConfirmSettings;
 use crate::defects::store::{Session, Solvers};
-use crate::fuzzing::record::read_screening;
+use crate::fuzzing::record::read_config;
 use crate::solvers::solver::fragments::{LOGIC, shared_fragment};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
@@ -28,7 +28,7 @@ pub(super) fn session(args: &TriageRequest, known: Vec<Pattern>, interrupt: &Int
     // The candidates of a run may be quick for one of its further references alone.
     let mut names = Vec::new();
     for run in runs_of_these_solvers(args) {
-        let mut of_run = read_screening(&run)?.further_references;
+        let mut of_run = read_config(&run)?.further_references;
         of_run.retain(|name| !names.contains(name));
         names.extend(of_run);
     }

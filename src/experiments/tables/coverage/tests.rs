@@ -30,7 +30,7 @@ impl Experiment {
     /// Writes a finished run of a build of this fingerprint that covers the lines that are `#`, the first function, and no
     /// branch.
     fn write(&self, run: &str, fingerprint: u64, lines: &str) {
-        let root = self.folder.run(&self.folder.plan.named(run).unwrap());
+        let root = self.folder.run_of(&self.folder.plan.named(run).unwrap());
         fs::create_dir_all(&root).unwrap();
         let lines: Vec<bool> = lines.chars().map(|c| c == '#').collect();
         let covered = Covered::of(fingerprint, &lines, &[true, false], &[false; 4]);
@@ -78,7 +78,7 @@ fn arms_are_tabulated_from_what_they_covered() {
 fn seeds_that_gave_no_scripts_are_mentioned() {
     let experiment = Experiment::new();
     experiment.write("opfuzz/001", 7, "#.");
-    let root = experiment.folder.run(&experiment.folder.plan.named("opfuzz/001").unwrap());
+    let root = experiment.folder.run_of(&experiment.folder.plan.named("opfuzz/001").unwrap());
     let run = CoverageRun::new(&root);
     let mut measured = run.measured().unwrap().unwrap();
     measured.progress.left_out = 1;

@@ -1,11 +1,12 @@
 //! NSGA-II in which offspring first compete with their parent, and a line of descent ends when it stops improving. Without
 //! that, one family of costly but solvable scripts fills the population for good.
 
-use super::{Nsga2, Point, Scheduler};
-use crate::fuzzing::campaign::population::{Known, State};
-use crate::fuzzing::campaign::selection::Contender;
-use crate::fuzzing::campaign::{Campaign, CampaignError};
-use crate::fuzzing::config::Config;
+use super::{Contest, Nsga2, Scheduler};
+use crate::fuzzing::campaign::error::CampaignError;
+use crate::fuzzing::campaign::feedback::Point;
+use crate::fuzzing::campaign::population::{Contender, Known};
+use crate::fuzzing::campaign::state::State;
+use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::search::nsga2::Ranked;
 use crate::support::random::{FuzzRng, below, pick};
 
@@ -37,7 +38,7 @@ impl Lineages {
         let differs = known.behaviour.work.is_some_and(|[target, reference]| target != reference);
         fruitless < MOST_FRUITLESS
             && known.evaluated.observation.target.answer.is_solved()
-            && (differs || !self.needs_difference || !state.added.is_empty())
+            && (differs || !self.needs_difference || state.has_added_objectives())
             && !state.knowledge.explains(&known.evaluated.individual.script)
     }
 
@@ -45,12 +46,12 @@ impl Lineages {
     /// hardly any member dominates another.
     fn merits(&self, known: &Known, point: &Point, state: &State) -> Point {
         let complexity = if self.per_complexity { known.evaluated.complexity.max(1) as f64 } else { 1.0 };
-        [&[point[0] / complexity], &point[state.preset.feedbacks.len().min(OWN_FEEDBACKS)..]].concat()
+        [&[point[0] / complexity], &point[state.feedbacks.len().min(OWN_FEEDBACKS)..]].concat()
     }
 }
 
 impl Scheduler for Lineages {
-    fn parents(&self, state: &State, config: &Config, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
+    fn parents(&self, state: &State, config: &RunConfig, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
         let mut active = Vec::new();
         for (index, it) in state.population.iter().enumerate() {
             if self.may_breed(&it.known, it.fruitless, state) {
@@ -67,23 +68,19 @@ impl Scheduler for Lineages {
         (0..count.min(OFFSPRING_PER_MEMBER * active.len())).filter_map(winner).collect()
     }
 
-    fn survivors(
-        &self,
-        campaign: &mut Campaign<'_>,
-        (contenders, parents): (&mut [Contender], usize),
-        mut points: Vec<Point>,
-    ) -> Result<Vec<Ranked>, CampaignError> {
-        let (state, config) = (&campaign.state, campaign.setup.config);
+    fn survivors(&self, mut contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError> {
+        let (state, config, parents) = (&*contest.state, contest.setup.config, contest.parents);
+        let (contenders, points) = (&mut *contest.contenders, &mut contest.points);
         let relative = |(it, point): (&Contender, &Point)| {
             let parent = it.known.evaluated.individual.parents.first();
             Relative {
                 parent: parent.and_then(|id| contenders[..parents].iter().position(|it| it.known.id() == id.0)),
                 merits: self.may_breed(&it.known, it.fruitless, state).then(|| self.merits(&it.known, point, state)),
-                is_slow: it.known.is_slow((config.limit, state.slow_after)),
+                is_slow: it.known.is_slow(config),
                 fruitless: it.fruitless,
             }
         };
-        let mut all: Vec<Relative> = contenders.iter().zip(&points).map(relative).collect();
+        let mut all: Vec<Relative> = contenders.iter().zip(&*points).map(relative).collect();
         (0..parents).for_each(|parent| compete(&mut all, parent, parents));
         let mut places = 0..config.population.div_ceil(SLOW_ONE_IN);
         for ((point, contender), it) in points.iter_mut().zip(contenders.iter_mut()).zip(all).rev() {
@@ -93,7 +90,7 @@ impl Scheduler for Lineages {
                 point.fill(f64::MIN);
             }
         }
-        self.survival.survivors(campaign, (contenders, parents), points)
+        self.survival.survivors(contest)
     }
 }
 

@@ -18,19 +18,23 @@ use crate::support::random::FuzzRng;
 const STORM_BOUNDS: Bounds = Bounds { depth: 1, assertions: 4 };
 
 impl<'a> Generation<'a> {
-    fn context(&self) -> Context<'a> {
+    pub(super) fn context(&self) -> Context<'a> {
         Context { fragment: self.setup.fragment, grammar: self.setup.grammar }
     }
 
     fn parents(&self, slots: &Range<u32>) -> Vec<&'a Individual> {
         // No individual has such a slot.
         let (state, rng) = (self.state, &mut self.rng(u32::MAX - 2 * slots.start));
-        let chosen = state.preset.scheduler.parents(state, self.setup.config, slots.len(), rng);
+        let chosen = self.scheduler.parents(state, self.setup.config, slots.len(), rng);
         chosen.into_iter().map(|index| state.population[index].individual()).collect()
     }
 
     /// Fills each slot with a changed copy of one parent. `change` names its operator, or gives up.
-    fn mutate(&mut self, slots: Range<u32>, change: impl Fn(&mut Script, &mut FuzzRng) -> Option<&'static str>) {
+    pub(super) fn mutate(
+        &mut self,
+        slots: Range<u32>,
+        change: impl Fn(&mut Script, &mut FuzzRng) -> Option<&'static str>,
+    ) {
         for (parent, slot) in self.parents(&slots).into_iter().zip(slots) {
             self.draw(slot, |rng| {
                 let mut script = parent.script.clone();

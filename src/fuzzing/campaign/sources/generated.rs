@@ -4,8 +4,8 @@ use std::ops::Range;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use super::{Bred, Generation, ScriptSource};
-use crate::fuzzing::campaign::Setup;
-use crate::fuzzing::campaign::population::State;
+use crate::fuzzing::campaign::setup::Setup;
+use crate::fuzzing::campaign::state::State;
 use crate::smt::generator::small::Small;
 use crate::smt::operator::local::extend_leaves;
 use crate::solvers::evaluate::individual::Origin;
@@ -62,7 +62,8 @@ impl ScriptSource for Smallest {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let Generation { setup, state, number, .. } = *generation;
         let mut small = small_scripts(setup, state);
-        for (slot, place) in slots.clone().zip(state.small_skipped + (number as usize - 1) * slots.len()..) {
+        let skipped = setup.config.screening.map_or(0, |it| usize::from(it.small_skipped));
+        for (slot, place) in slots.clone().zip(skipped + (number as usize - 1) * slots.len()..) {
             let script = small.nth(place);
             if let Some(script) = script.filter(|it| !state.knowledge.occurs_in(it)) {
                 generation.add(Bred::new(slot, script, "small"));
@@ -139,7 +140,7 @@ impl ScriptSource for Theories {
             generation.draw(slot, |rng| {
                 // In place of a seed that was seen comes a mutant.
                 let number = std::mem::replace(&mut next, u32::MAX);
-                let (script, name) = schedule.script((source, number), setup, rng);
+                let (script, name) = schedule.script(source, number, setup, rng);
                 let seed = setup.seeds.get(number as usize).filter(|(_, seed)| *seed == script);
                 let origin = seed.map_or(Origin::Generated, |(file, _)| Origin::Seed(file.clone()));
                 Some(Bred { origin, ..Bred::new(slot, script, name) })

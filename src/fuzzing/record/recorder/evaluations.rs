@@ -35,18 +35,18 @@ impl Recorder {
             self.traces.save(individual.id.0, trace)?;
         }
         self.work.insert(row.id, climbed.clone());
-        self.log.append_evaluation(evaluated, (row.trace_lines, self.screening.ladder.map(|_| climbed)), spent)?;
+        self.log.append_evaluation(evaluated, (row.trace_lines, self.has_ladder.then_some(climbed)), spent)?;
         self.write_rows(self.evaluations.position(), std::slice::from_ref(row))
     }
 
     /// Replaces the rows from a position on.
     pub(super) fn write_rows(&mut self, position: u64, rows: &[EvaluationRow]) -> Result<(), RecordError> {
-        if self.screening.ladder.is_none() {
+        if !self.has_ladder {
             return self.evaluations.replace_from(position, rows);
         }
         let none = Climbed::default();
         let rows = rows.iter().map(|row| (row, self.work.get(&row.id).unwrap_or(&none)));
-        if !self.screening.compares_work {
+        if !self.compares_work {
             return self.evaluations.replace_from(position, &rows.map(|(row, it)| (row, it.work)).collect::<Vec<_>>());
         }
         let rows = rows.map(|(row, Climbed { work, behaviour, .. })| {

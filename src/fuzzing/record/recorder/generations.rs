@@ -24,12 +24,12 @@ impl Recorder {
     pub(crate) fn bred(&mut self, generation: u32, individuals: &[Arc<Individual>]) -> Result<(), RecordError> {
         self.scripts.append(generation, individuals)?;
         // With a ladder, the next checkpoint waits for the disk.
-        if self.screening.ladder.is_none() { self.scripts.sync() } else { Ok(()) }
+        if self.has_ladder { Ok(()) } else { self.scripts.sync() }
     }
 
     /// Whether a generation that ends now is to be followed by a checkpoint.
     pub(crate) fn is_checkpoint_due(&self) -> bool {
-        self.screening.ladder.is_none() || self.checkpointed.is_none_or(|last| last.elapsed() >= CHECKPOINT_INTERVAL)
+        !self.has_ladder || self.checkpointed.is_none_or(|last| last.elapsed() >= CHECKPOINT_INTERVAL)
     }
 
     /// Records the end of a generation: its rows once more, in slot order and with ranks, and its own row.

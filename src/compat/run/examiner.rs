@@ -5,7 +5,7 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::performance::{Confirmed, RunRow, Verdict};
 use crate::defects::reports::Evidence;
 use crate::defects::store::{Dismissal, Entry, Error, Examine, Fact, Form, Reduced, Runs, Setting, Stored, Work};
-use crate::fuzzing::config::Config;
+use crate::fuzzing::config::RunConfig;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
@@ -68,7 +68,7 @@ pub trait Confirm: Sync {
 pub(super) struct Released<'a> {
     pub(super) learn: Option<&'a dyn Learn>,
     pub(super) confirm: Option<&'a dyn Confirm>,
-    pub(super) config: &'a Config,
+    pub(super) config: &'a RunConfig,
     pub(super) dialect: Dialect,
 }
 
@@ -80,7 +80,7 @@ impl std::fmt::Debug for Released<'_> {
 
 impl Examine for Released<'_> {
     fn setting(&self) -> Setting {
-        Setting { dialect: self.dialect, ..Setting::of_run(self.config) }
+        Setting { dialect: self.dialect, ..self.config.store_setting() }
     }
 
     fn narrow(&self, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error> {

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use super::scripts::ScriptLog;
+use crate::fuzzing::record::ScriptLog;
 use crate::support::storage::{RecordError, names, write_atomically};
 
 /// The file within `observations/` that marks a migrated run.

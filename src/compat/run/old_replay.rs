@@ -5,18 +5,36 @@
 
 use std::path::Path;
 
-use super::campaign::cause;
-use crate::fuzzing::campaign::{Campaign, Report, Setup, Source, StopReason, migrate};
+use super::migrated;
+use super::migration::migrate;
+use crate::fuzzing::campaign::{Campaign, CampaignError, Report, Setup, Source, StopReason, restore};
 use crate::fuzzing::record::format::{Aftermath, EvaluationRow, Summary};
 use crate::fuzzing::record::{OBSERVATION_LOG, ObservationLog, Recorder, copy_search, read_summary};
 use crate::solvers::evaluate::runtime;
 use crate::support::storage::{RecordError, RunDirectory, names, read_rows};
 
+/// Replays the run that `log` belongs to. Where the ordinary loop cannot do that, the generations are taken over.
+pub(crate) fn replay(setup: Setup<'_>, log: &ObservationLog, recorder: Recorder) -> anyhow::Result<Report> {
+    let (root, out) = (log.root(), recorder.directory().root().to_owned());
+    if migrated::is_migrated(&root) {
+        drop(recorder);
+        return take_over(setup, log, &out);
+    }
+    match Campaign::new(setup, recorder).run() {
+        Err(CampaignError::Record(RecordError::NotRecorded { .. } | RecordError::NoSimilarity { .. }))
+            if migrated::lacks_scripts(&root)? =>
+        {
+            take_over(setup, log, &out)
+        }
+        ended => ended.map_err(CampaignError::into_cause),
+    }
+}
+
 /// Makes `out`, in which the replay has begun, the run that `log` belongs to.
 ///
 /// # Errors
 /// A row that the log does not bear out, or a record that cannot be read or written.
-pub(super) fn take_over(setup: Setup<'_>, log: &ObservationLog, out: &Path) -> anyhow::Result<Report> {
+fn take_over(setup: Setup<'_>, log: &ObservationLog, out: &Path) -> anyhow::Result<Report> {
     let root = log.root();
     let rows: Vec<EvaluationRow> = read_rows(&root.join(names::EVALUATIONS))?;
     rows.iter().try_for_each(|row| check(row, log, &setup))?;
@@ -46,11 +64,12 @@ pub(super) fn take_over(setup: Setup<'_>, log: &ObservationLog, out: &Path) -> a
         return Ok(Report { reason, summary });
     }
     // The run was killed before it wrote its results.
-    let directory = migrate(setup, directory).map_err(cause)?;
+    let directory = migrate(setup, directory).map_err(CampaignError::into_cause)?;
     let log = ObservationLog::read(&out.join(names::OBSERVATIONS).join(OBSERVATION_LOG))?;
-    let (recorder, checkpoint) = Recorder::resume(directory, setup.config)?;
-    let campaign = Campaign::resumed(Setup { source: Source::Replay(&log), ..setup }, recorder, checkpoint?.as_ref());
-    campaign.and_then(Campaign::run).map_err(cause)
+    let (mut recorder, checkpoint) = Recorder::reopen(directory, setup.config)?;
+    let setup = Setup { source: Source::Replay(&log), ..setup };
+    let state = restore::resumed(checkpoint?.as_ref(), &setup, &mut recorder);
+    state.and_then(|state| Campaign::in_state(setup, recorder, state).run()).map_err(CampaignError::into_cause)
 }
 
 /// Whether the log has the evaluation of a row, with the same answers and the same t-score.

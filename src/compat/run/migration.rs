@@ -8,12 +8,12 @@ mod stored;
 
 use std::sync::Arc;
 
-use super::population::Known;
-use super::scheduler::ranked;
-use super::selection::Contender;
-use super::{Campaign, CampaignError, Setup, Source, breeding, restore, statistics};
+use super::migrated;
+use crate::fuzzing::campaign::population::{Contender, Known};
+use crate::fuzzing::campaign::scheduler::ranked;
+use crate::fuzzing::campaign::{Campaign, CampaignError, Setup, Source, breeding, restore, statistics};
 use crate::fuzzing::record::format::{EvaluationRow, GenerationRow};
-use crate::fuzzing::record::{Checkpoint, Recorder, migrated};
+use crate::fuzzing::record::{Checkpoint, Recorder};
 use crate::fuzzing::search::nsga2::Ranked;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::behaviour::Behaviour;
@@ -28,7 +28,10 @@ use stored::Stored;
 /// [`CampaignError`] if the record cannot be read or written, or is so damaged that going on would lose evaluations.
 pub(crate) fn migrate(setup: Setup<'_>, directory: RunDirectory) -> Result<RunDirectory, CampaignError> {
     let root = directory.root().to_owned();
-    let mut campaign = Campaign::new(setup, Recorder::open(directory)?);
+    if !migrated::lacks_scripts(&root)? {
+        return Ok(directory);
+    }
+    let mut campaign = Campaign::new(setup, Recorder::open(directory, setup.config)?);
     let mut rows: Vec<EvaluationRow> = read_sound_rows(&root.join(names::EVALUATIONS))?;
     let recorded: Vec<GenerationRow> = read_sound_rows(&root.join(names::GENERATIONS))?;
     // The ordinary loop repairs damaged tables by beginning anew, which needs the scripts.
@@ -81,7 +84,8 @@ pub(crate) fn migrate(setup: Setup<'_>, directory: RunDirectory) -> Result<RunDi
         if generation > first {
             campaign.take_in_lessons()?;
         }
-        campaign.close(of_it.unzip(), &stored, has_row)?;
+        let (offspring, rows): (_, Vec<_>) = of_it.unzip();
+        campaign.close(offspring, &rows, &stored, has_row)?;
     }
     campaign.recorder.checkpoint(&restore::checkpoint(&campaign.state))?;
     Ok(campaign.recorder.into_directory())
@@ -98,7 +102,7 @@ impl Campaign<'_> {
     /// Whether the scripts of the next generation are recorded, or are those that are bred today.
     fn can_repeat_next(&self) -> Result<bool, CampaignError> {
         let recorded = self.recorder.scripts().generation(self.state.next_generation())?;
-        let individuals = recorded.unwrap_or_else(|| breeding::generation(&self.setup, &self.state));
+        let individuals = recorded.unwrap_or_else(|| breeding::generation(&self.setup, &self.preset, &self.state));
         let pairs = individuals.iter().map(|each| (each.id.0, each.fingerprint));
         Ok(self.recorder.log().agrees(pairs))
     }
@@ -115,11 +119,8 @@ impl Campaign<'_> {
             let Some(recorded) = self.recorder.log().find(individual.fingerprint)? else { return Ok(None) };
             individual.script = stored.scripts.get(&individual.fingerprint).cloned().unwrap_or_default();
             let evaluated = Evaluated::new(Arc::new(individual), recorded.observation, self.setup.config.limit);
-            let evaluated = Arc::new(Evaluated { complexity: row.complexity, ..evaluated });
-            found.push((
-                Known { evaluated, trace_lines: recorded.trace_lines, behaviour: Behaviour::default() },
-                row.clone(),
-            ));
+            let evaluated = Evaluated { complexity: row.complexity, ..evaluated };
+            found.push((Known::new(evaluated, recorded.trace_lines, Behaviour::default()), row.clone()));
         }
         Ok(Some(found))
     }
@@ -127,15 +128,15 @@ impl Campaign<'_> {
     /// Ends the next generation with these offspring.
     fn close(
         &mut self,
-        (offspring, rows): (Vec<Known>, Vec<EvaluationRow>),
+        offspring: Vec<Known>,
+        rows: &[EvaluationRow],
         stored: &Stored,
         has_row: bool,
     ) -> Result<(), CampaignError> {
         let (config, generation) = (self.setup.config, self.state.next_generation());
         for known in &offspring {
             self.state.totals.count(&known.evaluated);
-            self.state.totals.candidates +=
-                u64::from(known.evaluated.valid && known.is_slow((config.limit, self.state.slow_after)));
+            self.state.totals.candidates += u64::from(known.evaluated.valid && known.is_slow(config));
             self.state.next_id = self.state.next_id.max(known.id() + 1);
         }
         self.pay_for(&offspring);
@@ -151,7 +152,7 @@ impl Campaign<'_> {
         let alive = contenders.into_iter().zip(&ranked).filter(|(_, ranked)| ranked.survives);
         self.state.population = alive.map(|(contender, ranked)| contender.member(ranked)).collect();
         self.state.generation = Some(generation);
-        let row = statistics::generation_row(&self.state, config, &rows, fronts);
+        let row = statistics::generation_row(&self.state, config, rows, fronts);
         self.state.note_mean_t_score(row.mean_t_score, generation);
         Ok(self.recorder.close_generation(generation, rows.len(), (!has_row).then_some(&row))?)
     }

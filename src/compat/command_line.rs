@@ -1,0 +1,4 @@
+//! The released types of the command line.
+
+pub(super) mod cli;
+pub(super) mod fuzz;

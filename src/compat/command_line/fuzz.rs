@@ -1,0 +1,129 @@
+//! The released `FuzzArgs`: the arguments of `fuzz` with one reference, the first ten variants, and no choice of the ladder.
+
+use std::io::Write;
+use std::num::NonZeroUsize;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use clap::error::ErrorKind;
+use clap::{ArgMatches, Args, Command, FromArgMatches};
+
+use crate::commands::cmd::fuzz::Arguments;
+use crate::commands::exit::Status;
+use crate::compat::convert;
+use crate::compat::run::variant::Variant;
+use crate::fuzzing::config::{CoverageMode, Mutators, Rescore};
+use crate::solvers::evaluate::Fusion;
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::trace::TraceLines;
+
+/// The arguments of `fuzz`.
+#[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
+#[expect(missing_docs, reason = "each is the option of its name in `fuzz --help`")]
+pub struct FuzzArgs {
+    pub target: Option<String>,
+    pub like: Option<String>,
+    pub reference: Option<String>,
+    pub instrumented: Option<String>,
+    pub profiles: Option<PathBuf>,
+    pub budget: Option<Duration>,
+    pub solver_budget: Option<Duration>,
+    pub evaluations: Option<u64>,
+    pub generations: Option<u32>,
+    pub stagnation: Option<u32>,
+    pub variant: Option<Variant>,
+    pub generator: Option<String>,
+    pub seeds: Option<PathBuf>,
+    pub known: Vec<PathBuf>,
+    pub no_learn: bool,
+    pub seed: Option<u64>,
+    pub pop: Option<u32>,
+    pub crossover: Option<f64>,
+    pub mutation: Option<f64>,
+    pub mutators: Option<Mutators>,
+    pub theory: Vec<PathBuf>,
+    pub limit: Option<Duration>,
+    pub observe_limit: Option<Duration>,
+    pub observe_soft_limit: Option<u64>,
+    pub observe_runs: Option<Fusion>,
+    pub timings: Option<u32>,
+    pub trace_max_lines: Option<u64>,
+    pub trace_lines: Option<TraceLines>,
+    pub coverage_mode: Option<CoverageMode>,
+    pub coverage_rescore: Option<Rescore>,
+    pub jobs: Option<NonZeroUsize>,
+    pub confirm_limit: Option<Duration>,
+    pub no_confirm: bool,
+    pub no_triage: bool,
+    pub no_hunt: bool,
+    pub out: Option<PathBuf>,
+    pub resume: Option<PathBuf>,
+    pub replay: Option<PathBuf>,
+    pub config: Option<PathBuf>,
+    pub fail_on_defect: bool,
+    pub json: bool,
+}
+
+/// Builds one of the two types from the other's fields of the same names, and from further ones.
+macro_rules! from_shared_fields {
+    ($to:ident, $from:expr, $($further:tt)*) => {
+        convert!($to, $from, [
+            target, like, instrumented, profiles, budget, solver_budget, evaluations, generations,
+            stagnation, generator, seeds, known, no_learn, seed, pop, crossover,
+            mutation, mutators, theory, limit, observe_limit, observe_soft_limit, observe_runs, timings,
+            trace_max_lines, trace_lines, coverage_mode, coverage_rescore, jobs, confirm_limit, no_confirm, no_triage,
+            no_hunt, out, resume, replay, config, fail_on_defect, json
+        ], $($further)*)
+    };
+}
+
+impl FromArgMatches for FuzzArgs {
+    fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
+        let it = Arguments::from_arg_matches(matches)?;
+        if it.reference.len() > 1 || it.ladder || it.no_ladder || it.variant.is_some_and(|it| it.needs_ladder()) {
+            let why =
+                "FuzzArgs cannot hold several references, --ladder, --no-ladder or this variant: use CommandLine\n";
+            return Err(clap::Error::raw(ErrorKind::InvalidValue, why));
+        }
+        let (reference, variant) = (it.reference.first().cloned(), it.variant.map(Variant::nearest));
+        Ok(from_shared_fields!(FuzzArgs, it, reference, variant))
+    }
+
+    fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
+        let mut it = Arguments::from(self.clone());
+        it.update_from_arg_matches(matches)?;
+        let (reference, variant) = (it.reference.first().cloned(), it.variant.map(Variant::nearest));
+        *self = from_shared_fields!(FuzzArgs, it, reference, variant);
+        Ok(())
+    }
+}
+
+impl Args for FuzzArgs {
+    fn group_id() -> Option<clap::Id> {
+        Arguments::group_id()
+    }
+
+    fn augment_args(command: Command) -> Command {
+        Arguments::augment_args(command)
+    }
+
+    fn augment_args_for_update(command: Command) -> Command {
+        Arguments::augment_args_for_update(command)
+    }
+}
+
+impl From<FuzzArgs> for Arguments {
+    fn from(it: FuzzArgs) -> Self {
+        let (reference, variant) = (it.reference.into_iter().collect(), it.variant.map(Into::into));
+        from_shared_fields!(Arguments, it, reference, variant, ladder: false, no_ladder: false)
+    }
+}
+
+/// Runs the campaign and prints its summary to `output`.
+///
+/// # Errors
+/// When the user asks for what cannot be had, a solver is missing, or results cannot be written.
+pub fn run(args: &FuzzArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+    Arguments::from(args.clone()).run(interrupt, output)
+}

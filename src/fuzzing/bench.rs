@@ -1,0 +1,151 @@
+//! The solvers of a run as its source of evaluations: by the ladder of limits, if it has one.
+
+use std::time::Duration;
+
+use crate::defects::oracle::performance::ConfirmSettings;
+use crate::defects::oracle::prover::Prover;
+use crate::defects::store::{Examine, Session, Solvers};
+use crate::fuzzing::campaign::{Examiner, Source, swarm};
+use crate::fuzzing::config::{RunConfig, Screening};
+use crate::fuzzing::screen::{Account, Ladder, Rungs};
+use crate::smt::generator::graded;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::individual::{Individual, Observation, Screened};
+use crate::solvers::evaluate::{Evaluate, EvaluateError, Evaluator, Fusion, Instrumented, Observe};
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::provision::{ProvisionError, probe};
+use crate::support::random::rng_for;
+
+/// Scripts on which the ladder is calibrated. They are the same for every seed.
+const CALIBRATION_SCRIPTS: u32 = 18;
+/// `work` takes one part in so many of the small scripts that `diverse` takes.
+const WORK_SMALL_ONE_IN: u32 = 4;
+
+pub(crate) struct Bench {
+    evaluator: Evaluator,
+    pub(crate) session: Session,
+    screening: Option<Screening>,
+    account: Account,
+}
+
+impl Bench {
+    /// Puts the solvers to work as the configuration says.
+    pub(crate) fn new(
+        solvers: Solvers,
+        instrumented: Option<Instrumented>,
+        config: &RunConfig,
+        jobs: usize,
+    ) -> anyhow::Result<Self> {
+        // A run of format 1 has not recorded whether its target writes traces.
+        let fused = instrumented.as_ref().filter(|_| config.observe_runs == Fusion::Fused);
+        let is_traced = !fused.map_or(&solvers.target, |it| &it.solver).profile.trace.is_empty();
+        let observe = Observe {
+            instrumented,
+            trace: (config.crowds_by_traces() && is_traced).then_some(config.trace_lines),
+            fusion: config.observe_runs,
+            limit: config.observe_limit,
+            soft_limit: config.observe_soft_limit.filter(|&limit| limit > 0),
+            max_trace_lines: config.trace_max_lines,
+        };
+        let evaluator = Evaluator {
+            target: solvers.target.clone(),
+            reference: solvers.reference.clone(),
+            observe,
+            limit: config.limit,
+            timings: config.timings,
+            frugal: config.variant.screens(),
+        };
+        let limits = ConfirmSettings::new(config.confirm.limit, config.limit);
+        let session = Session::new(solvers, limits, config.known_patterns(), jobs)?;
+        Ok(Bench { evaluator, session, screening: None, account: Account::default() })
+    }
+
+    /// The screening of a new run with a ladder, whose earlier runs have tried so many small scripts.
+    pub(crate) fn calibrated(
+        &self,
+        config: &RunConfig,
+        small_skipped: u16,
+        interrupt: &Interrupt,
+    ) -> Result<Screening, EvaluateError> {
+        let swarm = swarm(&config.generator, &self.session.fragment, 0);
+        let scripts: Vec<Script> =
+            (0..CALIBRATION_SCRIPTS).map(|slot| swarm.generate(&mut rng_for(0, 0, slot))).collect();
+        let (target, references) =
+            (self.session.target.screening(interrupt).solver(), self.session.references.screening(interrupt));
+        let (variant, scheduled) = (config.variant, graded::is_scheduled(&config.generator));
+        let ranks_by_difference = !variant.ignores_reference() && !variant.screens();
+        Ok(Screening {
+            small_slots: if scheduled { 0 } else { self.small_slots(config) },
+            small_skipped,
+            scheduled,
+            unknown_counts: self.session.setting().has_versions,
+            compares_work: variant.is_work() || ranks_by_difference,
+            ladder: Rungs::calibrated(target, references, &scripts, config.limit, interrupt)?,
+        })
+    }
+
+    /// How many small scripts a generation has beside its population. Z3 takes three times as long for one as cvc5, and answers
+    /// most of those that seem slow. This is not calibrated, because which scripts a seed gives must not depend on a clock.
+    fn small_slots(&self, config: &RunConfig) -> u32 {
+        let slots = match self.session.target.family() {
+            "z3seq" | "z3str3" => config.population.div_ceil(4),
+            _ => config.population.saturating_mul(3) / 2,
+        };
+        if config.variant.is_work() { slots.div_ceil(WORK_SMALL_ONE_IN) } else { slots }
+    }
+
+    /// Lets it evaluate by the run's ladder, if there is one.
+    pub(crate) fn screening(self, screening: Option<Screening>, interrupt: &Interrupt) -> Self {
+        if screening.is_some() {
+            // Now, so that the user learns at the start which solver gets no fork server.
+            self.session.target.screening(interrupt);
+            self.session.references.screening(interrupt);
+        }
+        Bench { screening, ..self }
+    }
+
+    /// These solvers as the source of a campaign's evaluations.
+    pub(crate) fn source(&self, config: &RunConfig) -> Source<'_> {
+        let examiner = Examiner { solvers: &self.session, learns: config.learn, confirms: config.confirm.enabled };
+        Source::Solvers { evaluate: self, examiner }
+    }
+}
+
+impl Evaluate for Bench {
+    fn observe(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Observation, EvaluateError> {
+        Ok(self.screen(individual, false, interrupt)?.observation)
+    }
+
+    fn screen(
+        &self,
+        individual: &Individual,
+        is_known: bool,
+        interrupt: &Interrupt,
+    ) -> Result<Screened, EvaluateError> {
+        let Some(screening) = self.screening else { return self.evaluator.screen(individual, is_known, interrupt) };
+        let (target, references) =
+            (self.session.target.screening(interrupt).solver(), self.session.references.screening(interrupt));
+        Ladder {
+            target,
+            references,
+            rungs: screening.ladder,
+            has_versions: screening.unknown_counts,
+            compares_work: screening.compares_work,
+            account: &self.account,
+            observe: &self.evaluator.observe,
+        }
+        .climb(individual, is_known, interrupt)
+    }
+
+    fn limit(&self) -> Duration {
+        self.evaluator.limit()
+    }
+
+    fn check_solvers(&self, interrupt: &Interrupt) -> Result<(), EvaluateError> {
+        let solvers = [&self.evaluator.target, &self.evaluator.reference];
+        solvers.into_iter().try_for_each(|solver| probe(solver, interrupt)).map_err(|error| match error {
+            ProvisionError::Interrupted | ProvisionError::InterruptedProbe => EvaluateError::Interrupted,
+            error => EvaluateError::Unusable(error),
+        })
+    }
+}

@@ -1,0 +1,87 @@
+//! What a campaign is given.
+
+use super::extensions::Extensions;
+use super::monitor::Monitor;
+use crate::defects::store::Examine;
+use crate::fuzzing::config::RunConfig;
+use crate::fuzzing::record::format::LineTable;
+use crate::fuzzing::record::{ObservationLog, Recorder};
+use crate::smt::generator::{Generator, Grammar};
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::fragment::Fragment;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::Evaluate;
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::trace::Trace;
+
+/// Where evaluations come from.
+#[derive(Clone, Copy)]
+pub(crate) enum Source<'a> {
+    /// The solvers, and for what this run's log holds already, the log.
+    Solvers { evaluate: &'a dyn Evaluate, examiner: Examiner<'a> },
+    /// The log of another run.
+    Replay(&'a ObservationLog),
+}
+
+impl<'a> Source<'a> {
+    /// The log that evaluations are taken from: that of the replayed run, else the recorder's.
+    pub(super) fn log(self, recorder: &'a Recorder) -> &'a ObservationLog {
+        match self {
+            Source::Replay(log) => log,
+            Source::Solvers { .. } => recorder.log(),
+        }
+    }
+}
+
+/// The solvers that examine candidates, and what the search wants of them.
+#[derive(Clone, Copy)]
+pub(crate) struct Examiner<'a> {
+    pub(crate) solvers: &'a dyn Examine,
+    pub(crate) learns: bool,
+    pub(crate) confirms: bool,
+}
+
+/// A way to compare two traces: symmetric, from 0 to 1.
+pub type CompareTraces<'a> = &'a (dyn Fn(&Trace, &Trace) -> f64 + Sync);
+
+/// The parts of a budget of wall time that a search leaves to what comes after it: 0 to 1, together less than 1.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Reserve {
+    /// For the triage of candidates and defects, if there are any.
+    pub triage: f64,
+    /// For the hunt among suspects, if there are any.
+    pub hunt: f64,
+}
+
+/// What a campaign works with.
+#[derive(Clone, Copy)]
+pub(crate) struct Setup<'a> {
+    /// Everything that decides the run.
+    pub(crate) config: &'a RunConfig,
+    /// The parts that the calling program adds.
+    pub(crate) extensions: &'a Extensions,
+    /// What is bred stays within it.
+    pub(crate) fragment: &'a Fragment,
+    /// Makes fresh scripts.
+    pub(crate) fresh: &'a dyn Generator,
+    /// Makes what mutation adds to scripts.
+    pub(crate) grammar: &'a dyn Grammar,
+    /// The target's dialect, in which scripts are written for people.
+    pub(crate) dialect: Dialect,
+    /// The user's seeds, by file name, normalised and admitted.
+    pub(crate) seeds: &'a [(String, Script)],
+    /// Which line each slot of recorded counts is.
+    pub(crate) lines: &'a LineTable,
+    /// Where evaluations come from.
+    pub(crate) source: Source<'a>,
+    /// Eq. 3: [`trace::similarity`](crate::solvers::trace::similarity()), unless another way is to be measured beside it.
+    pub(crate) similarity: CompareTraces<'a>,
+    /// The part of the budget of wall time that is kept for what comes after the search.
+    pub(crate) reserve: Reserve,
+    /// Evaluations in flight: as many as the pool has threads.
+    pub(crate) pool: &'a rayon::ThreadPool,
+    /// The user's wish to stop.
+    pub(crate) interrupt: &'a Interrupt,
+    /// Who watches.
+    pub(crate) monitor: &'a dyn Monitor,
+}

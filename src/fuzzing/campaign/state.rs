@@ -1,0 +1,133 @@
+//! The state of the search between two generations.
+
+use std::sync::{Arc, Mutex, OnceLock};
+
+use rustc_hash::FxHashSet;
+
+use super::feedback::{Feedback, Point, Sample, Stateful};
+use super::knowledge::Knowledge;
+use super::population::{Contender, Known, Member, Totals};
+use super::schedule::Schedule;
+use super::setup::Setup;
+use super::shares::Shares;
+use super::similarity::SimilarityCache;
+use crate::fuzzing::config::RunConfig;
+use crate::fuzzing::record::format::EvaluationRow;
+use crate::smt::generator::small::Small;
+use crate::solvers::coverage::Archive;
+use crate::solvers::evaluate::individual::Individual;
+
+/// Everything that the next generation depends on.
+pub(crate) struct State {
+    /// The last generation that is over; none before generation 0.
+    pub(crate) generation: Option<u32>,
+    pub(crate) population: Vec<Member>,
+    pub(super) archive: Archive,
+    /// Fingerprints of everybody who was ever bred.
+    pub(super) seen: FxHashSet<u128>,
+    pub(crate) next_id: u32,
+    pub(crate) totals: Totals,
+    /// The best mean t-score of a generation, and the generation.
+    pub(super) best_mean_t_score: (f64, u32),
+    pub(super) similarities: SimilarityCache,
+    /// What is known of defects.
+    pub(super) knowledge: Knowledge,
+    /// The objectives of the preset.
+    pub(super) feedbacks: Vec<Feedback>,
+    /// Those that the calling program adds. They follow the preset's, and the stateful ones follow them.
+    added: Vec<Feedback>,
+    stateful: Vec<Stateful>,
+    pub(super) shares: Shares,
+    /// The list of small scripts, once it was needed.
+    pub(super) small: OnceLock<Mutex<Small>>,
+    /// If the run has one, it makes all scripts.
+    pub(super) schedule: Option<Schedule>,
+}
+
+impl State {
+    /// Before generation 0 of a run.
+    pub(super) fn new(setup: &Setup<'_>, feedbacks: Vec<Feedback>, shares: Shares) -> Self {
+        State {
+            generation: None,
+            population: Vec::new(),
+            archive: Archive::new(Arc::clone(&setup.lines.file_of_slot)),
+            seen: FxHashSet::default(),
+            next_id: 0,
+            totals: Totals::default(),
+            best_mean_t_score: (f64::NEG_INFINITY, 0),
+            similarities: SimilarityCache::default(),
+            knowledge: Knowledge::beforehand(setup.config.known_patterns()),
+            feedbacks,
+            added: setup.extensions.feedbacks(),
+            stateful: setup.extensions.stateful_objectives(),
+            shares,
+            small: OnceLock::new(),
+            schedule: setup.config.is_scheduled().then(|| Schedule::new(setup)),
+        }
+    }
+
+    /// What the objectives see of a script.
+    fn sample<'a>(&self, known: &'a Known, coverage_score: f64, config: &RunConfig) -> Sample<'a> {
+        let (script, target) = (&known.evaluated.individual.script, &known.evaluated.observation.target);
+        Sample {
+            script,
+            measured: known.measured(coverage_score, config, self.knowledge.occurs_in(script)),
+            work_ratio: known.behaviour.work_ratio(),
+            answer: &target.answer,
+            features: &known.behaviour.features,
+        }
+    }
+
+    /// Shows a new script to the stateful objectives, and keeps their values with it.
+    pub(super) fn ask_stateful(&mut self, new: &mut Contender, config: &RunConfig) {
+        if !self.stateful.is_empty() {
+            let sample = self.sample(&new.known, new.coverage_score, config);
+            // `max` also makes a NaN the worst value, so that scripts stay comparable.
+            new.known.scores = self.stateful.iter_mut().map(|it| it(&sample).max(f64::MIN)).collect();
+        }
+    }
+
+    /// Where the search sees a script in objective space.
+    pub(crate) fn objectives(&self, known: &Known, coverage_score: f64, config: &RunConfig) -> Point {
+        let sample = self.sample(known, coverage_score, config);
+        let values = self.feedbacks.iter().chain(&self.added).map(|feedback| feedback(&sample));
+        values.chain(known.scores.iter().copied()).collect()
+    }
+
+    pub(super) fn has_added_objectives(&self) -> bool {
+        !(self.added.is_empty() && self.stateful.is_empty())
+    }
+
+    /// Tells the sources what became of one of their scripts.
+    pub(super) fn note_row(&mut self, row: &EvaluationRow) {
+        if self.shares.adapts() {
+            self.shares.note(row);
+        }
+        if let Some(schedule) = &mut self.schedule {
+            schedule.note(row);
+        }
+    }
+
+    /// The generation to come.
+    pub(crate) fn next_generation(&self) -> u32 {
+        self.generation.map_or(0, |generation| generation + 1)
+    }
+
+    /// Generations since the mean t-score was last better than ever.
+    pub(super) fn stagnant_generations(&self) -> u64 {
+        self.generation.map_or(0, |generation| u64::from(generation - self.best_mean_t_score.1))
+    }
+
+    /// Remembers the mean t-score of a generation if it is the best so far.
+    pub(crate) fn note_mean_t_score(&mut self, mean: f64, generation: u32) {
+        if mean > self.best_mean_t_score.0 {
+            self.best_mean_t_score = (mean, generation);
+        }
+    }
+
+    /// Remembers who was bred, so that nobody is bred twice.
+    pub(super) fn note_bred(&mut self, individuals: &[Arc<Individual>]) {
+        self.next_id += individuals.len() as u32;
+        self.seen.extend(individuals.iter().map(|individual| individual.fingerprint));
+    }
+}

@@ -1,0 +1,270 @@
+//! What a user asks of a run, in a TOML file or on the command line.
+
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::{
+    Added, ConfigError, ConfirmSettings, CoverageSettings, Mutators, ObserveSettings, Resolved, RunConfig, Screening,
+    TraceSettings,
+};
+use crate::fuzzing::search::Variant;
+use crate::smt::generator::{STRINGS, graded};
+use crate::smt::text::read_settings;
+use crate::solvers::solver::profile::SolverSpec;
+use crate::solvers::trace::TraceLines;
+use crate::support::duration;
+
+/// The limits of our own variants: CPU time of target and reference, of the run that yields coverage and trace, and of the runs
+/// that confirm.
+const LIMIT: Duration = Duration::from_secs(1);
+const OBSERVE_LIMIT: Duration = Duration::from_millis(500);
+const CONFIRM_LIMIT: Duration = Duration::from_secs(5);
+
+/// What a user asked for; a key that is absent is left to the next source.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub(crate) struct RunOptions {
+    /// The solver under test: a profile's name, or a path to a profile.
+    pub(crate) target: Option<String>,
+    /// The solver that its times are compared with.
+    pub(crate) reference: Option<String>,
+    /// The references that are asked where the first one gives no answer.
+    pub(crate) further_references: Option<Vec<String>>,
+    /// The instrumented build of the target, for coverage and traces.
+    pub(crate) instrumented: Option<String>,
+    /// The variant of the search.
+    pub(crate) variant: Option<Variant>,
+    /// Whether scripts go through the ladder of limits, where that is not as the variant has it.
+    pub(crate) ladder: Option<bool>,
+    /// The master seed.
+    pub(crate) seed: Option<u64>,
+    /// Population size.
+    pub(crate) population: Option<u32>,
+    /// Crossover probability.
+    pub(crate) crossover: Option<f64>,
+    /// Mutation probability.
+    pub(crate) mutation: Option<f64>,
+    /// What offspring are mutated by, where it is not what the variant has.
+    pub(crate) mutators: Option<Mutators>,
+    /// CPU seconds of a timing run.
+    #[serde(with = "duration::optional", default)]
+    pub(crate) limit: Option<Duration>,
+    /// Of the `StringFuzz` variants: how often the target is timed on each script.
+    pub(crate) timings: Option<u32>,
+    /// CPU seconds of an observed run (coverage and trace).
+    #[serde(with = "duration::optional", default)]
+    pub(crate) observe_limit: Option<Duration>,
+    /// Wall time after which the run ends.
+    #[serde(with = "duration::optional", default)]
+    pub(crate) budget: Option<Duration>,
+    /// CPU time of solver runs after which the run ends.
+    #[serde(with = "duration::optional", default)]
+    pub(crate) solver_budget: Option<Duration>,
+    /// Generations after generation 0.
+    pub(crate) generations: Option<u32>,
+    /// Evaluations after which the run ends.
+    pub(crate) evaluations: Option<u64>,
+    /// Ends the run after so many generations without a better mean t-score.
+    pub(crate) stagnation: Option<u32>,
+    /// What fresh scripts are about: the name of a generator, from which the logic follows.
+    pub(crate) generator: Option<String>,
+    /// Folder of seed files for generation 0.
+    pub(crate) seeds: Option<PathBuf>,
+    /// Theory files with further operators.
+    pub(crate) theories: Option<Vec<PathBuf>>,
+    /// Which lines of a trace are compared.
+    pub(crate) trace_lines: Option<TraceLines>,
+    /// Observed runs.
+    #[serde(default)]
+    pub(crate) observe: ObserveSettings,
+    /// Traces.
+    #[serde(default)]
+    pub(crate) trace: TraceSettings,
+    /// The coverage archive.
+    #[serde(default)]
+    pub(crate) coverage: CoverageSettings,
+    /// Confirmation of defects.
+    #[serde(default)]
+    pub(crate) confirm: ConfirmSettings,
+    /// Whether the patterns of defects are learned during the run, and kept out of what is bred; not so in the paper.
+    pub(crate) learn: Option<bool>,
+    /// Patterns of defects that are known beforehand, as SMT-LIB text.
+    pub(crate) known: Option<Vec<String>>,
+    /// The parts that the calling program has added. We write this key and the next two, and a new run works them out anew.
+    pub(crate) added: Option<Added>,
+    /// What the solvers accept.
+    pub(crate) resolved: Option<Resolved>,
+    /// The calibrated ladder.
+    pub(crate) screening: Option<Screening>,
+}
+
+impl RunOptions {
+    /// Reads a TOML file. Relative paths in it are relative to it.
+    ///
+    /// # Errors
+    /// [`ConfigError::Read`] and [`ConfigError::Parse`].
+    pub(crate) fn read(path: &Path) -> Result<Self, ConfigError> {
+        let text = read_settings(path).map_err(|source| ConfigError::Read { path: path.to_owned(), source })?;
+        let refused = |source| ConfigError::Parse { path: path.to_owned(), source: Box::new(source) };
+        let mut options: Self = toml::from_str(&text).map_err(refused)?;
+        options.relative_to(path.parent().unwrap_or(Path::new("")));
+        Ok(options)
+    }
+
+    /// Makes relative paths relative to `folder`, and absolute: a configuration is read again from the run directory, and
+    /// by processes that start elsewhere.
+    pub(crate) fn relative_to(&mut self, folder: &Path) {
+        let seeds = self.seeds.iter_mut().filter(|path| path.as_os_str() != "-");
+        for each in seeds.chain(self.theories.iter_mut().flatten()) {
+            *each = absolute(&folder.join(&*each));
+        }
+        let solvers = [&mut self.target, &mut self.reference, &mut self.instrumented].into_iter().flatten();
+        for solver in solvers.chain(self.further_references.iter_mut().flatten()) {
+            if let Some(there) = solver_in(folder, solver) {
+                *solver = there;
+            }
+        }
+    }
+
+    /// These options, and where they leave a key open, the other's.
+    #[must_use]
+    pub(crate) fn or(self, other: Self) -> Self {
+        RunOptions {
+            target: self.target.or(other.target),
+            reference: self.reference.or(other.reference),
+            further_references: self.further_references.or(other.further_references),
+            instrumented: self.instrumented.or(other.instrumented),
+            variant: self.variant.or(other.variant),
+            ladder: self.ladder.or(other.ladder),
+            seed: self.seed.or(other.seed),
+            population: self.population.or(other.population),
+            crossover: self.crossover.or(other.crossover),
+            mutation: self.mutation.or(other.mutation),
+            mutators: self.mutators.or(other.mutators),
+            limit: self.limit.or(other.limit),
+            timings: self.timings.or(other.timings),
+            observe_limit: self.observe_limit.or(other.observe_limit),
+            budget: self.budget.or(other.budget),
+            solver_budget: self.solver_budget.or(other.solver_budget),
+            generations: self.generations.or(other.generations),
+            evaluations: self.evaluations.or(other.evaluations),
+            stagnation: self.stagnation.or(other.stagnation),
+            generator: self.generator.or(other.generator),
+            seeds: self.seeds.or(other.seeds),
+            theories: self.theories.or(other.theories),
+            trace_lines: self.trace_lines.or(other.trace_lines),
+            observe: ObserveSettings {
+                runs: self.observe.runs.or(other.observe.runs),
+                soft_limit: self.observe.soft_limit.or(other.observe.soft_limit),
+            },
+            trace: TraceSettings { max_lines: self.trace.max_lines.or(other.trace.max_lines) },
+            coverage: CoverageSettings {
+                mode: self.coverage.mode.or(other.coverage.mode),
+                rescore: self.coverage.rescore.or(other.coverage.rescore),
+            },
+            confirm: ConfirmSettings {
+                enabled: self.confirm.enabled.or(other.confirm.enabled),
+                limit: self.confirm.limit.or(other.confirm.limit),
+                share: self.confirm.share.or(other.confirm.share),
+            },
+            learn: self.learn.or(other.learn),
+            known: self.known.or(other.known),
+            added: self.added.or(other.added),
+            resolved: self.resolved.or(other.resolved),
+            screening: self.screening.or(other.screening),
+        }
+    }
+
+    /// The defaults of a user's new run, which is to find many different defects. Where the paper's variants and limits are not
+    /// asked for, a short limit tries more scripts, and a long one confirms.
+    pub(crate) fn unless_told(&self) -> Self {
+        let variant = self.variant.unwrap_or(Variant::Diverse);
+        let unless = RunOptions { learn: Some(true), variant: Some(variant), ..RunOptions::default() };
+        if !variant.is_ours() || self.limit.is_some() {
+            return unless;
+        }
+        let confirm = ConfirmSettings { limit: Some(CONFIRM_LIMIT), ..ConfirmSettings::default() };
+        RunOptions { limit: Some(LIMIT), observe_limit: Some(OBSERVE_LIMIT), confirm, ..unless }
+    }
+
+    /// Whether a user's new run takes `work` in place of `diverse`, given solvers that count their work.
+    pub(crate) fn prefers_work(&self) -> bool {
+        // These steer `diverse`, and would have little effect on `work`. But `diverse` ignores added objectives.
+        let steers = self.seeds.is_some()
+            || self.mutators.is_some()
+            || self.crossover.or(self.mutation).is_some()
+            || self.stagnation.is_some();
+        let has_objectives = self.added.as_ref().is_some_and(|it| !it.objectives.is_empty());
+        self.variant.is_none() && self.admits_work() && (has_objectives || !steers)
+    }
+
+    /// Whether ladder and generator leave room for `work`.
+    pub(crate) fn admits_work(&self) -> bool {
+        self.ladder != Some(false) && !self.generator.as_deref().is_some_and(graded::is_scheduled)
+    }
+}
+
+/// A solver that is named by its path, relative to `folder`, by its absolute path; none if it may stay as it is. What is
+/// not in `folder` is looked for in the working folder, as the names of solvers are everywhere else.
+fn solver_in(folder: &Path, name: &str) -> Option<String> {
+    let spec = SolverSpec::parse(name).ok().filter(SolverSpec::is_path)?;
+    let (program, options) = name.trim().split_once(char::is_whitespace).unwrap_or((name.trim(), ""));
+    if Path::new(program).is_absolute() {
+        return None;
+    }
+    let there = absolute(&folder.join(program)).display().to_string();
+    let is_there = SolverSpec::parse(&there).is_ok_and(|spec| Path::new(&spec.name).exists());
+    let found = if is_there { there } else { SolverSpec { options: Vec::new(), ..spec }.to_string() };
+    // The name of a solver ends at white space: a path with some could not be read again.
+    (!found.contains(char::is_whitespace)).then(|| format!("{found} {options}").trim_end().to_owned())
+}
+
+/// A path that means the same whatever folder it is read in. As it is, if there is no working folder.
+pub fn absolute(path: &Path) -> PathBuf {
+    std::path::absolute(path).unwrap_or_else(|_| path.to_owned())
+}
+
+impl From<&RunConfig> for RunOptions {
+    fn from(config: &RunConfig) -> Self {
+        RunOptions {
+            target: Some(config.target.clone()),
+            reference: Some(config.reference.clone()),
+            further_references: Some(config.further_references.clone()).filter(|it| !it.is_empty()),
+            instrumented: config.instrumented.clone(),
+            variant: Some(config.variant),
+            ladder: (config.ladder != config.variant.screens()).then_some(config.ladder),
+            seed: Some(config.seed),
+            population: Some(config.population),
+            crossover: Some(config.crossover),
+            mutation: Some(config.mutation),
+            mutators: (config.mutators != Mutators::Variant).then_some(config.mutators),
+            limit: Some(config.limit),
+            timings: (config.timings != config.variant.timings()).then_some(config.timings),
+            observe_limit: Some(config.observe_limit),
+            budget: config.stop.budget,
+            solver_budget: config.stop.solver_budget,
+            generations: config.stop.generations,
+            evaluations: config.stop.evaluations,
+            stagnation: config.stop.stagnation,
+            generator: (config.generator != STRINGS).then(|| config.generator.clone()),
+            seeds: config.seeds.clone(),
+            theories: (!config.theories.is_empty()).then(|| config.theories.clone()),
+            trace_lines: Some(config.trace_lines),
+            observe: ObserveSettings { runs: Some(config.observe_runs), soft_limit: config.observe_soft_limit },
+            trace: TraceSettings { max_lines: config.trace_max_lines },
+            coverage: CoverageSettings { mode: Some(config.coverage_mode), rescore: Some(config.rescore) },
+            confirm: ConfirmSettings {
+                enabled: Some(config.confirm.enabled),
+                limit: Some(config.confirm.limit),
+                share: Some(config.confirm.share),
+            },
+            learn: Some(config.learn),
+            known: (!config.known.is_empty()).then(|| config.known.clone()),
+            added: Some(config.added.clone()).filter(|it| *it != Added::default()),
+            resolved: config.resolved.clone(),
+            screening: config.screening,
+        }
+    }
+}
