@@ -104,7 +104,7 @@ class Bench:
             shutil.copy(script, folder / f"{number}.smt2")
         out, _ = self.fuzz(self.ours, pair, name, "--seeds", folder, "--pop", len(scripts), "--generations", 0)
         seeds = [each for each in rows(out / "evaluations.csv") if each["origin"] == "seed"]
-        short = tomllib.loads((out / "screening.toml").read_text())["ladder"]["reference-short"]
+        short = tomllib.loads((out / "config.toml").read_text())["screening"]["ladder"]["reference-short"]
         quick = sum(each["target_result"] not in ("timeout", "memout") for each in seeds)
         answered = [float(each["reference_seconds"]) for each in seeds if each["reference_result"] in ("sat", "unsat")]
         late = sum(seconds > short for seconds in answered)

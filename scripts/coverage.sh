@@ -29,13 +29,14 @@ mapfile -t programs <"$folder/programs"
     "${programs[@]/#/--object=}" --sources src >"$folder/lcov.info"
 awk -F: -v root="$(pwd -P)/src/" '
     function row(name, key) {
-        return sprintf("%-12s %7d %7d %6.1f %% %10d %6.1f %%", name, sum["LF", key], sum["LF", key] - sum["LH", key],
+        return sprintf("%-24s %7d %7d %6.1f %% %10d %6.1f %%", name, sum["LF", key], sum["LF", key] - sum["LH", key],
             100 * sum["LH", key] / sum["LF", key], sum["FNF", key], 100 * sum["FNH", key] / sum["FNF", key])
     }
-    $1 == "SF" { module = substr($0, length("SF:" root) + 1); sub(/[.\/].*/, "", module); modules[module] }
+    $1 == "SF" { module = substr($0, length("SF:" root) + 1); match(module, /^[a-z_]+(\/[a-z_]+)?/)
+        module = substr(module, 1, RLENGTH); modules[module] }
     $1 ~ /^(LF|LH|FNF|FNH)$/ { sum[$1, module] += $2; sum[$1, "*"] += $2 }
     END {
-        printf "%-12s %7s %7s %8s %10s %8s\n", "module", "lines", "missed", "covered", "functions", "covered"
+        printf "%-24s %7s %7s %8s %10s %8s\n", "module", "lines", "missed", "covered", "functions", "covered"
         fflush()
         for (module in modules) print row(module, module) | "sort"
         close("sort")

@@ -26,7 +26,7 @@ ROOT = Path(__file__).resolve().parent.parent
 TARGET = Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target")).resolve()
 WORK = TARGET / "mutants"
 COPY = WORK / "crate"
-MODULES = ["search", "evaluate", "coverage", "semantics", "known"]
+MODULES = ["fuzzing/search", "solvers/evaluate", "solvers/coverage", "smt/semantics", "defects/known"]
 # Integration tests that need only the library. They become modules of its unit tests.
 INTEGRATION_TESTS = ["ground_terms", "coverage_equals_gcov", "evaluate_real"]
 # A test that takes more CPU seconds than this without a mutant is not used.
@@ -239,8 +239,8 @@ def try_all(mutants, state, options):
     program = shutil.copy(build(still_open(), state["verdicts"]), WORK / "tests")
     names = re.findall(r"^(.*): test$", subprocess.check_output([program, "--list"], text=True), re.M)
     # A module uses only those above it, so the tests of the first ones reach no mutant.
-    order = re.findall(r"^pub mod (\w+)", (COPY / "src/lib.rs").read_text(), re.M)
-    above = order[: min(map(order.index, options.modules))]
+    order = re.findall(r"^(?:pub )?mod (\w+)", (COPY / "src/lib.rs").read_text(), re.M)
+    above = order[: min(order.index(module.split("/")[0]) for module in options.modules)]
     names = [name for name in names if name.split("::")[0] not in above]
     # A test that failed may have been mended since.
     state["tests"] = {name: test for name, test in state["tests"].items() if name in names and test["code"] <= 0}
@@ -261,7 +261,7 @@ def report(mutants, verdicts):
     kinds = ["caught", "timeout", "missed", "unviable", "untried"]
     of_kind = {kind: [it.name for it in mutants if verdicts.get(it.key, "untried") == kind] for kind in kinds}
     print("| module |", " | ".join(kinds), "|\n| --- |" + " ---: |" * len(kinds))
-    for module in sorted({it.file.split("/")[1] for it in mutants}):
+    for module in sorted({"/".join(it.file.split("/")[1:-1][:2]) for it in mutants}):
         counts = [sum(name.startswith(f"src/{module}/") for name in names) for names in of_kind.values()]
         print(f"| `{module}` |", " | ".join(map(str, counts)), "|")
     for kind, names in of_kind.items():
@@ -276,7 +276,7 @@ def main():
     parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="tests at once (default: all cores)")
     parser.add_argument("--fresh", action="store_true", help="forget earlier calls; needed after changing code or a test")
     options = parser.parse_args()
-    saved = WORK / f"{'-'.join(options.modules)}.json"
+    saved = WORK / f"{'-'.join(options.modules).replace('/', '-')}.json"
     state = {"verdicts": {}, "tests": {}, "passed": {}}
     if saved.exists() and not options.fresh:
         state = json.loads(saved.read_text())

@@ -39,61 +39,134 @@ fn code(path: &Path) -> String {
     text.lines().filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n")
 }
 
-/// The module of the library that a file belongs to, or `None` for the roots `lib.rs` and `main.rs`.
-fn module(path: &Path) -> Option<String> {
-    let relative = path.strip_prefix(root().join("src")).expect("a file below src");
-    let first = relative.components().next()?.as_os_str().to_str()?;
-    let name = first.strip_suffix(".rs").unwrap_or(first);
-    (name != "lib" && name != "main").then(|| name.to_owned())
+/// The path of a file below `src`.
+fn relative(path: &Path) -> String {
+    path.strip_prefix(root().join("src")).expect("a file below src").display().to_string()
 }
 
-/// The modules in the order of lib.rs, which is the order of the flow.
-fn order() -> Vec<String> {
-    let text = fs::read_to_string(root().join("src/lib.rs")).expect("src/lib.rs");
-    let declared = text.lines().filter_map(|line| line.trim_start_matches("pub ").strip_prefix("mod "));
-    declared.filter_map(|rest| rest.split(';').next()).map(str::to_owned).collect()
+/// The module that a file is, as the names after `crate`.
+fn module(path: &Path) -> Vec<String> {
+    let steps = relative(&path.with_extension(""));
+    steps.split('/').filter(|step| !["mod", "lib"].contains(step)).map(str::to_owned).collect()
 }
 
-/// The first names after `crate::` in a text, those in braces included.
-fn used_modules(code: &str) -> Vec<String> {
+/// The modules that a file declares, in its order.
+fn declared(file: &str) -> Vec<String> {
+    let text = fs::read_to_string(root().join("src").join(file)).expect("a module's file");
+    let lines = text.lines().map(|line| line.trim_start_matches("pub ").trim_start_matches("pub(crate) "));
+    lines.filter_map(|line| Some(line.strip_prefix("mod ")?.split_once(';')?.0.to_owned())).collect()
+}
+
+/// The paths that begin a text: `a::{b, c::d}` gives `a::b` and `a::c::d`.
+fn paths(text: &str) -> Vec<Vec<String>> {
+    let text = text.trim_start();
+    if let Some(list) = text.strip_prefix('{') {
+        let (mut found, mut depth) = (paths(list), 0);
+        for (place, character) in list.char_indices() {
+            match character {
+                '{' => depth += 1,
+                '}' if depth == 0 => break,
+                '}' => depth -= 1,
+                ',' if depth == 0 => found.extend(paths(&list[place + 1..])),
+                _ => {}
+            }
+        }
+        return found;
+    }
+    let (name, rest) = text.split_at(text.find(|c: char| !c.is_alphanumeric() && c != '_').unwrap_or(text.len()));
+    let below = rest.strip_prefix("::").map_or_else(|| vec![Vec::new()], paths);
+    below.into_iter().filter(|_| !name.is_empty()).map(|path| [vec![name.to_owned()], path].concat()).collect()
+}
+
+/// What a file names by `crate::` or `super::`, from the crate's root.
+fn used(file: &Path) -> Vec<Vec<String>> {
+    let code = code(file);
     let mut used = Vec::new();
-    for rest in code.split("crate::").skip(1) {
-        let names: Vec<&str> = match rest.strip_prefix('{') {
-            Some(list) => list.split('}').next().unwrap_or_default().split(',').collect(),
-            None => vec![rest],
-        };
-        for name in names {
-            let name: String = name.trim().chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect();
-            used.push(name);
+    for (place, _) in code.match_indices("crate::").chain(code.match_indices("super::")) {
+        if code[..place].ends_with("::") || code[..place].ends_with("pub(in ") {
+            continue;
+        }
+        for path in paths(&code[place..]) {
+            let mut whole = module(file);
+            for name in path {
+                match name.as_str() {
+                    "crate" => whole.clear(),
+                    "super" => drop(whole.pop()),
+                    "self" => {}
+                    _ => whole.push(name),
+                }
+            }
+            used.push(whole);
         }
     }
     used
 }
 
-#[test]
-fn a_module_uses_only_those_above_it_in_lib_rs() {
-    let order = order();
-    assert!(order.len() > 10, "lib.rs lists the modules: {order:?}");
+/// The uses that go against the order in which the file of the module `parent` declares its modules.
+fn uses_from_below(parent: &[&str], file: &str) -> Vec<String> {
+    let order = declared(file);
+    assert!(order.len() > 3, "{file} lists its modules: {order:?}");
+    let is_within = |path: &[String]| path.len() > parent.len() && path[..parent.len()] == *parent;
+    let place = |path: &[String]| order.iter().position(|name| *name == path[parent.len()]);
     let mut wrong = Vec::new();
     for path in rust_files(&root().join("src")) {
-        let Some(own) = module(&path) else { continue };
-        let place = order.iter().position(|name| *name == own).unwrap_or_else(|| panic!("{own} is not in lib.rs"));
-        for used in used_modules(&code(&path)) {
-            if let Some(used_place) = order.iter().position(|name| *name == used)
-                && used_place > place
-            {
-                wrong.push(format!("{}: {own} uses {used}, which stands below it", path.display()));
-            }
+        let own = module(&path);
+        let Some(own) = is_within(&own).then(|| place(&own)).flatten() else { continue };
+        // An item of the parent may come from any of its modules.
+        let is_below = |used: &&Vec<String>| is_within(used) && place(used).is_none_or(|used| used > own);
+        let is_allowed = |used: &&Vec<String>| used[0] == "compat";
+        for used in used(&path).iter().filter(is_below).filter(|used| !is_allowed(used)) {
+            wrong.push(format!("{} uses {}", relative(&path), used.join("::")));
         }
     }
-    assert!(wrong.is_empty(), "{wrong:#?}");
+    wrong
+}
+
+#[test]
+fn imports_are_read_in_all_their_forms() {
+    let read: Vec<String> = paths("a::{b, c::{d, self},\n e as f,};").iter().map(|path| path.join("::")).collect();
+    assert_eq!(read, ["a::b", "a::c::d", "a::c::self", "a::e"]);
+}
+
+#[test]
+fn there_are_at_most_nine_folders_and_each_uses_only_those_above_it() {
+    assert!(declared("lib.rs").len() <= 9);
+    assert_eq!(uses_from_below(&[], "lib.rs"), Vec::<String>::new());
+}
+
+#[test]
+fn within_a_folder_a_module_uses_only_those_above_it() {
+    for folder in ["smt", "solvers", "defects", "fuzzing", "commands", "fuzzing/campaign"] {
+        let parent: Vec<&str> = folder.split('/').collect();
+        assert_eq!(uses_from_below(&parent, &format!("{folder}.rs")), Vec::<String>::new());
+    }
+}
+
+/// The only files beside the library's root that may use `compat`. Each reads folders that a release may have written.
+const READERS_OF_OLD_FOLDERS: [(&str, &str); 6] = [
+    ("commands/cmd/experiment.rs", "experiments with plants, which had no plan"),
+    ("commands/job/fuzz/campaign.rs", "resumes and replays runs of formats 1 and 2"),
+    ("defects/store/import.rs", "candidates that a release kept as folders"),
+    ("fuzzing/record/beginning.rs", "screening.toml"),
+    ("fuzzing/record/recorder.rs", "the folders of candidates, for the released methods that return them"),
+    ("report/study/run.rs", "a run's configuration, which a released field offers as the released type"),
+];
+
+#[test]
+fn only_the_root_and_the_readers_of_old_folders_use_compat() {
+    // The root exports the released paths, so `crate::config::Config` would lead there too.
+    let folders = declared("lib.rs");
+    let leads_to_compat = |path: &Vec<String>| path.first().is_some_and(|it| it == "compat" || !folders.contains(it));
+    let files = rust_files(&root().join("src")).into_iter().filter(|file| used(file).iter().any(leads_to_compat));
+    let users: Vec<String> = files.map(|file| relative(&file)).filter(|file| !file.starts_with("compat")).collect();
+    assert_eq!(users, READERS_OF_OLD_FOLDERS.map(|(file, _)| file));
 }
 
 #[test]
 fn smtlib_stands_alone() {
-    for path in rust_files(&root().join("src/smtlib")) {
-        let used = used_modules(&code(&path));
-        assert!(used.iter().all(|name| name == "smtlib"), "{}: {used:?}", path.display());
+    for path in rust_files(&root().join("src/smt/smtlib")) {
+        let used = used(&path);
+        assert!(used.iter().all(|it| it.starts_with(&["smt".into(), "smtlib".into()])), "{}: {used:?}", path.display());
     }
 }
 
@@ -101,7 +174,7 @@ fn smtlib_stands_alone() {
 fn only_in(words: &[&str], allowed: &[&str], why: &str) {
     let mut wrong = Vec::new();
     for path in rust_files(&root().join("src")) {
-        let relative = path.strip_prefix(root().join("src")).expect("below src").display().to_string();
+        let relative = relative(&path);
         if allowed.iter().any(|place| relative.starts_with(place)) {
             continue;
         }
@@ -115,7 +188,7 @@ fn only_in(words: &[&str], allowed: &[&str], why: &str) {
 fn only_the_process_runner_spawns() {
     only_in(
         &["std::process::Command", "process::Command::new", "posix_spawn", "libc::fork", "execv"],
-        &["solver/process"],
+        &["solvers/solver/process"],
         "solver/process.rs alone spawns",
     );
 }
@@ -125,25 +198,25 @@ fn only_the_console_and_the_verbs_print() {
     only_in(
         &["println!", "print!(", "io::stderr()", "io::stdout()"],
         // Scripts that are made go to standard output if the user names no folder.
-        &["console", "cmd/", "main.rs", "job/destination.rs"],
+        &["support/stderr.rs", "commands/console", "commands/cmd/", "main.rs", "commands/job/destination.rs"],
         "only console and cmd print",
     );
-    // What is done takes hours, and tells of it by the console's words.
-    only_in(&["say!(", "progress!("], &["console", "cmd/", "job/"], "only cmd and job tell, through the console");
+    // Work that takes hours tells how far it is.
+    only_in(&["say!(", "progress!("], &["support/stderr.rs", "commands/", "defects/guard/", "experiments/"], "the engines tell a monitor instead");
 }
 
 /// A verb reads its arguments, calls one thing, and prints.
 #[test]
 fn the_verbs_stay_below_4000_lines() {
-    let files = rust_files(&root().join("src/cmd"));
+    let files = rust_files(&root().join("src/commands/cmd"));
     let text = |path: &PathBuf| fs::read_to_string(path).expect("a readable source file");
     let lines: usize = files.iter().map(|path| text(path).lines().count()).sum();
-    assert!(files.len() > 20 && lines < 4000, "src/cmd has {lines} lines: what is more than a verb belongs to src/job");
+    assert!(files.len() > 20 && lines < 4000, "src/commands/cmd has {lines} lines: what is more than a verb belongs to a job");
 }
 
 #[test]
 fn the_search_never_sees_a_path_a_clock_or_a_process() {
-    for path in rust_files(&root().join("src/search")) {
+    for path in rust_files(&root().join("src/fuzzing/search")) {
         let code = code(&path);
         for word in ["std::path", "PathBuf", "std::fs", "std::time", "Instant", "std::process", "std::env"] {
             assert!(!code.contains(word), "{}: {word}", path.display());
@@ -151,18 +224,21 @@ fn the_search_never_sees_a_path_a_clock_or_a_process() {
     }
 }
 
-/// Where files may be written beside `record`, and what files they are.
-const WRITERS: [(&str, &str); 10] = [
-    ("record/", "the formats of all results"),
+/// Where files may be written, and what files they are.
+const WRITERS: [(&str, &str); 13] = [
+    ("support/storage/", "files that are never left half written"),
+    ("fuzzing/record/", "the formats of a run"),
+    ("compat/", "the formats of the releases"),
+    ("defects/guard/", "the clone and the builds of a bisection"),
     ("report/", "the page and its plots"),
-    ("job/", "what a user named a file for, and folders that are copied as a whole"),
-    ("experiment/", "the lock on an experiment's folder"),
-    ("solver/process/scratch.rs", "what a solver is given, in a folder that goes with its run"),
-    ("solver/process/cgroup.rs", "orders to the kernel"),
-    ("solver/provision", "the cache of solvers"),
-    ("coverage/cache_file.rs", "the cache of maps of builds"),
-    ("coverage/data_folder.rs", "counters in the compiler's own format, for its own tools"),
-    ("reduce/property/command.rs", "what a user's command is shown, in a folder that goes with its run"),
+    ("commands/job/", "what a user named a file for, and folders that are copied as a whole"),
+    ("experiments/", "the lock on an experiment's folder, and what its tasks leave"),
+    ("solvers/solver/process/scratch.rs", "what a solver is given, in a folder that goes with its run"),
+    ("solvers/solver/process/cgroup.rs", "orders to the kernel"),
+    ("solvers/solver/provision", "the cache of solvers"),
+    ("solvers/coverage/cache_file.rs", "the cache of maps of builds"),
+    ("solvers/coverage/data_folder.rs", "counters in the compiler's own format, for its own tools"),
+    ("defects/reduce/property/command.rs", "what a user's command is shown, in a folder that goes with its run"),
 ];
 
 #[test]

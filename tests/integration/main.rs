@@ -20,6 +20,7 @@ mod evaluate_real;
 mod experiment_interrupted;
 mod experiment_task;
 mod explain_real;
+mod extensions;
 mod fuzzsmt_experiment;
 mod fuzzsmt_real;
 mod ground_terms;

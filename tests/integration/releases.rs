@@ -1,6 +1,7 @@
 //! The two promises to users (`docs/releases.md`): programs written against a release keep working, and what a release stored
 //! opens whole. `tests/releases/COMMIT.tar.zst` holds what `tests/releases/scenario.sh` left when it ran that release.
 
+mod format_4;
 mod interface;
 mod library;
 mod stored;
@@ -12,7 +13,7 @@ use std::process::{Command, Output};
 use crate::support::installed::cache;
 
 /// The commits that are releases.
-const RELEASES: [&str; 2] = ["7ab8eb1", "6aea6c8"];
+const RELEASES: [&str; 3] = ["7ab8eb1", "6aea6c8", "cec9afd"];
 
 fn fixtures() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/releases")

@@ -81,3 +81,23 @@ fn a_comparison_runs_each_search_once_and_takes_further_repeats() {
     let said = folder.run(&format!("{run} --repeats 2"));
     assert!(said.contains("smallest, run 2") && !said.contains("run 1"), "{said}");
 }
+
+#[test]
+fn a_copy_of_a_runs_configuration_selects_the_same_search() {
+    let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
+    let fuzz = format!("fuzz --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --pop 3 --generations 0");
+    let searches =
+        ["", "--reference small-models --variant smallest", "--no-ladder", "--variant paper --ladder", "--generator all"];
+    for (run, options) in searches.into_iter().enumerate() {
+        folder.run(&format!("{fuzz} {options} --out {run}"));
+        folder.write("elsewhere/mine.toml", folder.read(&format!("{run}/config.toml")));
+        folder.run(&format!("fuzz --config elsewhere/mine.toml --no-triage --no-hunt --out copy-{run}"));
+        let [first, copy] = [format!("{run}"), format!("copy-{run}")].map(|run| {
+            let config = folder.read(&format!("{run}/config.toml"));
+            // Each run calibrates these limits for itself.
+            let decided = config.split("[screening.ladder]").next().map(str::to_owned);
+            (decided, folder.read(&format!("{run}/evaluations.csv")).lines().next().map(str::to_owned))
+        });
+        assert_eq!(first, copy, "{options}");
+    }
+}

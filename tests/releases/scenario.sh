@@ -3,9 +3,9 @@
 # that such a program can depend on: help/, printed/, exit-codes.txt and the stored results.
 #
 # `scripts/record-release.sh` packs what a release leaves. The tests run the same commands on today's program, and compare.
-# Options here must stay those of the first release.
+# Options here must stay those of the first release, but in the last part, which earlier releases skip.
 #   --help-only   only help/
-#   --stored      also default/, a run with all defaults that a budget ends within a generation; chance decides what it holds
+#   --stored      also default/ and work/, runs of the default search that a budget ends; chance decides what they hold
 set -euo pipefail
 
 mkdir help printed seeds wrong
@@ -114,3 +114,13 @@ use unknown-option fuzz --no-such-option
 use existing-folder fuzz --out paper
 use missing-solver evaluate quick.smt2 --target z3@4.8.9999
 use unwritable report paper --out quick.smt2/below
+
+# What came with the third release.
+[ -f help/mulstringfuzz_regress.txt ] || exit 0
+mulstringfuzz setup z3@5.4.2 cvc5@1.4.2 >/dev/null
+screened=(--target z3@5.4.2 --reference cvc5@1.4.2 --reference small-models --jobs 1)
+use fuzz-screened fuzz "${screened[@]}" --pop 1 --generations 0 --no-confirm --no-triage --no-hunt --out screened --json
+[ "${1:-}" != --stored ] || mulstringfuzz fuzz "${screened[@]}" --pop 10 --solver-budget 20s --no-hunt --out work >/dev/null
+use regress-fails regress confirmed --target z3str3 --json
+use regress-passes regress confirmed --target z3seq --limit 10s
+use export export confirmed --format z3 --out exported

@@ -25,6 +25,9 @@ const REPLACED: [(&str, &str); 3] = [
 const MAPS: [&str; 9] =
     [".answers", ".answers.*", ".accused", ".accused.*", ".logics", ".logics.*", ".findings", ".asked", ".law"];
 
+/// The folders whose contents chance decides.
+const BY_CHANCE: [&str; 2] = ["default", "work"];
+
 /// The interface that shows in a folder which the scenario left.
 fn interface(folder: &Path) -> Interface {
     let mut lines = Interface::new();
@@ -59,10 +62,10 @@ fn interface(folder: &Path) -> Interface {
 }
 
 /// The name of a file without what chance decides: its number, and which run, hunt or triage has it. None of files that only
-/// this program reads, and of the run whose contents are chance.
+/// this program reads, and of the folders whose contents are chance.
 fn public_name(path: &str) -> Option<String> {
     let steps: Vec<&str> = path.split('/').collect();
-    if steps.contains(&"observations") || steps.contains(&"reduced") || steps.len() == 1 || steps[0] == "default" {
+    if steps.contains(&"observations") || steps.contains(&"reduced") || steps.len() == 1 || BY_CHANCE.contains(&steps[0]) {
         return None;
     }
     let last = |name: &str| steps.iter().rposition(|step| *step == name);

@@ -29,7 +29,7 @@ impl Left {
     }
 
     /// Leaves a run as if it had been killed: without its results, and without the end of its last generation.
-    fn kill(&self, run: &str) {
+    pub(super) fn kill(&self, run: &str) {
         for name in ["summary.json", "front.csv", "coverage.csv"] {
             fs::remove_file(self.path(run).join(name)).expect("a result");
         }
@@ -54,7 +54,7 @@ impl Left {
     }
 
     /// Resumes a run for five further evaluations, and checks that nothing of it is lost.
-    fn assert_resumes(&self, run: &str) {
+    pub(super) fn assert_resumes(&self, run: &str) {
         let rows = self.read(&format!("{run}/evaluations.csv"));
         let found = |left: &Left| left.count(&format!("{run}/defects")) + left.count(&format!("{run}/candidates"));
         let (defects, before, wanted) =
@@ -66,11 +66,11 @@ impl Left {
         assert!(measured(&after).starts_with(&measured(&rows)), "{run}: the evaluations stay:\n{rows}\n{after}");
         assert_eq!((&summary["evaluations"], after.lines().count() - 1), (&wanted.into(), wanted), "{run}");
         assert!(found(self) >= before && self.contents(&format!("{run}/defects")) == defects, "{run}");
-        assert_eq!(self.read(&format!("{run}/format")), "mulstringfuzz 4\n");
+        assert_eq!(self.read(&format!("{run}/format")), "mulstringfuzz 5\n");
         self.assert_replays(run, &format!("{}-resumed", run.replace('/', "-")));
     }
 
-    fn assert_replays(&self, run: &str, out: &str) {
+    pub(super) fn assert_replays(&self, run: &str, out: &str) {
         let stored = self.contents(run);
         let summary = self.printed_json(&format!("fuzz --replay {run} --out {out}"));
         assert!(self.contents(run) == stored, "{run}: a replay changes nothing of it");
@@ -368,7 +368,7 @@ fn an_experiment_has_the_tables_that_it_had() {
 fn a_newer_format_is_refused_and_left_as_it_is() {
     let left = Left::by(super::RELEASES[1]);
     for folder in ["default", "hunt", "triage", "searches"] {
-        fs::write(left.path(folder).join("format"), "mulstringfuzz 5\n").expect("writable");
+        fs::write(left.path(folder).join("format"), "mulstringfuzz 6\n").expect("writable");
     }
     let before = left.contents("");
     for words in [
@@ -391,7 +391,7 @@ fn a_newer_format_is_refused_and_left_as_it_is() {
     ] {
         let refused = left.run(words);
         let said = String::from_utf8_lossy(&refused.stderr);
-        assert!(refused.status.code() == Some(2) && said.contains("it has format 5"), "{words}: {said}");
+        assert!(refused.status.code() == Some(2) && said.contains("it has format 6"), "{words}: {said}");
     }
     assert!(left.contents("") == before);
 }
