@@ -48,7 +48,7 @@ if [ "$profile" = default ] && [ $# = 0 ]; then
     examples=${CARGO_TARGET_DIR:-target}/debug/examples
     "$examples/reduce" | grep -F str.len
     "$examples/campaign" "$runs/campaign" 4
-    "$examples/objective" "$runs/objective" 4
+    "$examples/extend" "$runs/extend" 1
     rm -r "$runs"
     scripts/fuzz.sh --ci
 fi

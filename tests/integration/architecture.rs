@@ -202,7 +202,11 @@ fn only_the_console_and_the_verbs_print() {
         "only console and cmd print",
     );
     // Work that takes hours tells how far it is.
-    only_in(&["say!(", "progress!("], &["support/stderr.rs", "commands/", "defects/guard/", "experiments/"], "the engines tell a monitor instead");
+    only_in(
+        &["say!(", "progress!("],
+        &["support/stderr.rs", "commands/", "defects/guard/", "experiments/"],
+        "the engines tell a monitor instead",
+    );
 }
 
 /// A verb reads its arguments, calls one thing, and prints.
@@ -211,7 +215,10 @@ fn the_verbs_stay_below_4000_lines() {
     let files = rust_files(&root().join("src/commands/cmd"));
     let text = |path: &PathBuf| fs::read_to_string(path).expect("a readable source file");
     let lines: usize = files.iter().map(|path| text(path).lines().count()).sum();
-    assert!(files.len() > 20 && lines < 4000, "src/commands/cmd has {lines} lines: what is more than a verb belongs to a job");
+    assert!(
+        files.len() > 20 && lines < 4000,
+        "src/commands/cmd has {lines} lines: what is more than a verb belongs to a job"
+    );
 }
 
 #[test]

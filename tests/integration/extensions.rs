@@ -59,9 +59,8 @@ fn added_parts_make_and_rank_scripts_and_a_stateful_objective_comes_to_the_same_
         }
     };
     let seen = || std::mem::take(&mut *told.lock().expect("no panic"));
-    let without_mutator = plain(&folder)
-        .add_generator("lengths", Asserting("(= (str.len x) N)"))
-        .stateful_objective("newest", newest);
+    let without_mutator =
+        plain(&folder).add_generator("lengths", Asserting("(= (str.len x) N)")).stateful_objective("newest", newest);
     let (fuzzer, run) = (without_mutator.clone().add_mutator(Negate), folder.path("run"));
 
     let summary = fuzzer.run(&run).expect("a run").summary;

@@ -86,8 +86,13 @@ fn a_comparison_runs_each_search_once_and_takes_further_repeats() {
 fn a_copy_of_a_runs_configuration_selects_the_same_search() {
     let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
     let fuzz = format!("fuzz --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --pop 3 --generations 0");
-    let searches =
-        ["", "--reference small-models --variant smallest", "--no-ladder", "--variant paper --ladder", "--generator all"];
+    let searches = [
+        "",
+        "--reference small-models --variant smallest",
+        "--no-ladder",
+        "--variant paper --ladder",
+        "--generator all",
+    ];
     for (run, options) in searches.into_iter().enumerate() {
         folder.run(&format!("{fuzz} {options} --out {run}"));
         folder.write("elsewhere/mine.toml", folder.read(&format!("{run}/config.toml")));

@@ -65,7 +65,11 @@ fn interface(folder: &Path) -> Interface {
 /// this program reads, and of the folders whose contents are chance.
 fn public_name(path: &str) -> Option<String> {
     let steps: Vec<&str> = path.split('/').collect();
-    if steps.contains(&"observations") || steps.contains(&"reduced") || steps.len() == 1 || BY_CHANCE.contains(&steps[0]) {
+    if steps.contains(&"observations")
+        || steps.contains(&"reduced")
+        || steps.len() == 1
+        || BY_CHANCE.contains(&steps[0])
+    {
         return None;
     }
     let last = |name: &str| steps.iter().rposition(|step| *step == name);
