@@ -195,7 +195,7 @@ pub(crate) fn write_ending(
 ) -> fmt::Result {
     if taken_over > 0 {
         let (noun, verb) = if taken_over == 1 { ("defect", "is") } else { ("defects", "are") };
-        writeln!(out, "\n{} {noun} {verb} unchanged from an earlier triage.", taken_over)?;
+        writeln!(out, "\n{taken_over} {noun} {verb} unchanged from an earlier triage.")?;
     }
     write_dropped(out, dropped)?;
     if let Some(spent) = told(spent) {

@@ -8,8 +8,9 @@ use proptest::prelude::*;
 use super::masking::hidden;
 use super::views::List;
 use super::*;
-use crate::defects::reports::Evidence;
-use crate::fuzzing::config::{RunConfig, RunOptions};
+use crate::defects::oracle::machine::Machine;
+use crate::defects::reports::{Conditions, Evidence};
+use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
 
@@ -29,7 +30,18 @@ fn script(atom: &str) -> Script {
 }
 
 fn empty(folder: &Path) -> Store {
-    Store::new(folder, RunConfig::resolve(RunOptions::default()).expect("defaults").store_setting())
+    let conditions = Conditions {
+        target: "slow".into(),
+        reference: "quick".into(),
+        limit_seconds: 1.0,
+        confirm_limit_seconds: 4.0,
+        known: Vec::new(),
+    };
+    let (dialect, machine) = (Dialect::SmtLib26, Machine::this());
+    Store::new(
+        folder,
+        Setting { conditions, builds: None, dialect, family: String::new(), has_versions: false, machine },
+    )
 }
 
 fn witness(store: &mut Store, atom: &str, change: impl FnOnce(&mut Reduced)) -> usize {

@@ -1,10 +1,11 @@
 use std::sync::Mutex;
 
 use super::*;
-use crate::compat::defects::evidence::{DefectReport, Instance};
+use crate::defects::oracle::evidence::{Inputs, Instance};
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::profile::Stability;
 use crate::defects::oracle::prover::Reply;
+use crate::defects::reports::evidence::markdown;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::solvers::evaluate::individual::Timed;
@@ -219,9 +220,8 @@ fn a_report_is_ready_to_paste() {
     let instance = Instance { dialect: "smtlib-2.5".into(), text: SCRIPT.into() };
     let other = Instance { dialect: "smtlib-2.6".into(), text: SCRIPT.replace("QF_S)", "QF_SLIA)") };
     let machine = Machine { processor: "a processor".into(), cores: 2, system: "a system".into() };
-    let report =
-        DefectReport { confirmed: &confirmed, for_target: &instance, for_reference: &other, machine: &machine };
-    insta::assert_snapshot!(report.markdown());
+    let inputs = Inputs { for_target: instance, for_reference: other, machine };
+    insta::assert_snapshot!(markdown(&confirmed, &inputs, None));
 }
 
 #[test]

@@ -1,9 +1,12 @@
 //! The folders of a run follow its store.
 
+use crate::support::storage::read_json;
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
 use super::*;
-use crate::defects::reports::candidate::{DefectState, SearchResult, SearchRun};
+use crate::defects::reports::candidate::{DefectRecord, DefectState, SearchResult, SearchRun};
 use crate::defects::store::views::{RunFolders, Tally};
-use crate::fuzzing::record::read_defects;
 use crate::solvers::evaluate::individual::Timed;
 
 fn candidate(store: &Store, individual: u32, atom: &str) -> Candidate {
@@ -35,10 +38,25 @@ fn with_two_defects(root: &Path) -> (Store, RunFolders) {
     (store, folders)
 }
 
+/// The numbered folders of a run.
+fn numbered(root: &Path) -> impl Iterator<Item = PathBuf> {
+    let entries = ["defects", "candidates"].map(|name| fs::read_dir(root.join(name))).into_iter().flatten().flatten();
+    entries.map(|entry| entry.expect("an entry").path())
+}
+
 /// The number and individual of each folder, and whether it is a defect's.
 fn listed(root: &Path) -> Vec<(u32, u32, bool)> {
-    let records = read_defects(root).expect("readable").into_iter().map(|it| it.record);
-    records.map(|it| (it.number, it.id, it.state == DefectState::Confirmed)).collect()
+    let records = numbered(root).filter_map(|it| read_json::<DefectRecord>(&it.join("defect.json")).expect("readable"));
+    let mut listed: Vec<_> = records.map(|it| (it.number, it.id, it.state == DefectState::Confirmed)).collect();
+    listed.sort_unstable();
+    listed
+}
+
+/// The text of each file in those folders.
+fn contents(root: &Path) -> BTreeMap<PathBuf, String> {
+    let files =
+        numbered(root).flat_map(|it| fs::read_dir(it).expect("a folder")).map(|it| it.expect("an entry").path());
+    files.filter(|it| it.is_file()).map(|it| (it.clone(), fs::read_to_string(it).expect("a text"))).collect()
 }
 
 fn reopened(root: &Path) -> Store {
@@ -73,13 +91,13 @@ fn folders_are_only_output() {
     let root = tempfile::tempdir().expect("a folder");
     let root = root.path();
     with_two_defects(root);
-    let whole = read_defects(root).expect("readable");
+    let whole = contents(root);
     fs::remove_dir_all(root.join("defects")).expect("removable");
     fs::rename(root.join("candidates/004"), root.join("candidates/003")).expect("movable");
     fs::write(root.join("candidates/005/defect.json"), "{").expect("writable");
     fs::create_dir(root.join("candidates/900")).expect("writable");
     RunFolders::new(root).update_candidates(&mut reopened(root)).expect("writable");
-    assert_eq!(read_defects(root).expect("readable"), whole);
+    assert_eq!(contents(root), whole);
     assert!(root.join("candidates/900").is_dir(), "a user's folder stays");
 }
 
