@@ -172,7 +172,7 @@ pub(in crate::commands::job) fn hunted(
     interrupt.until(deadline, |halt| {
         let mut store = Store::create(keeping, provers, watch, halt)?;
         let plan = Plan { heard: &|testimonies| watch.heard(testimonies), ..*plan };
-        let result = hunt_screened::<anyhow::Error>(source, provers, (&plan, screening), &mut store, &mut state, halt);
+        let result = hunt_screened::<anyhow::Error>(source, provers, &plan, screening, &mut store, &mut state, halt);
         // Where nothing was compared, that is said, with the same words.
         if state.tally.nothing_compared().is_none() {
             state.tally.warnings().iter().for_each(|warning| watch.warn(&format!("warning: {warning}")));

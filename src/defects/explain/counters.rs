@@ -30,7 +30,8 @@ pub(crate) struct Counter {
 
 /// The counters that grow most on a script in the solver's dialect; none if it prints no statistics.
 pub(super) fn growing(
-    (solver, text): (&Solver, &str),
+    solver: &Solver,
+    text: &str,
     meter: &Meter,
     interrupt: &Interrupt,
 ) -> Result<Vec<Counter>, OracleError> {

@@ -116,7 +116,7 @@ impl Scaling<'_> {
         let spent = itself.0.seconds + itself.1.seconds;
         let share = (self.budget.as_secs_f64() - spent) / copies.len().max(1) as f64;
         let along = |(dimension, copies): (Dimension, Vec<Scaled>)| {
-            self.along(dimension, &copies, &itself, (share, trivial), interrupt)
+            self.along(dimension, &copies, &itself, share, trivial, interrupt)
         };
         let dimensions = self.pool.install(|| copies.into_par_iter().map(along).collect::<Result<Vec<_>, _>>())?;
         Ok(Growth {
@@ -133,7 +133,8 @@ impl Scaling<'_> {
         dimension: Dimension,
         copies: &[Scaled],
         itself: &(Measured, Measured),
-        (budget, trivial): (f64, f64),
+        budget: f64,
+        trivial: f64,
         interrupt: &Interrupt,
     ) -> Result<Along, OracleError> {
         let mut points = Vec::with_capacity(copies.len());

@@ -58,7 +58,7 @@ impl Location {
             target: target.label(),
             stacks: sample(target)?,
             reference: beside.map(|stacks| (reference.label(), stacks)),
-            counters: counters::growing((target, &text(target)), meter, interrupt)?,
+            counters: counters::growing(target, &text(target), meter, interrupt)?,
             rewrites: Vec::new(),
         })
     }

@@ -10,6 +10,7 @@ mod tests;
 
 use serde::{Deserialize, Serialize};
 
+use self::terms::Factor;
 use crate::smt::operator::declarations::is_status;
 use crate::smt::smtlib::script::{Command, Script};
 
@@ -104,11 +105,12 @@ pub struct Scaled {
 /// there is nothing to scale.
 pub fn scaled(script: &Script, dimension: Dimension) -> Vec<Scaled> {
     let script = without_status(script);
-    let original = copy(&script, dimension, (1, 1));
+    let original = copy(&script, dimension, Factor::ONE);
     let mut copies: Vec<Scaled> = Vec::new();
-    for &factor in dimension.factors() {
+    for &(numerator, denominator) in dimension.factors() {
+        let factor = Factor { numerator, denominator };
         let Some(copy) = copy(&script, dimension, factor) else { continue };
-        let is_original = factor == (1, 1);
+        let is_original = factor == Factor::ONE;
         let taken = |size: f64| original.as_ref().is_some_and(|original| original.size == size);
         let is_new = copies.last().is_none_or(|last| last.size < copy.size) && (is_original || !taken(copy.size));
         if (is_new || is_original) && terms::tree_size(&copy.script) <= LARGEST_TREE {
@@ -118,17 +120,16 @@ pub fn scaled(script: &Script, dimension: Dimension) -> Vec<Scaled> {
     if copies.len() < 2 { Vec::new() } else { copies }
 }
 
-fn copy(script: &Script, dimension: Dimension, (numerator, denominator): (u32, u32)) -> Option<Scaled> {
+fn copy(script: &Script, dimension: Dimension, factor: Factor) -> Option<Scaled> {
     let mut copy = script.clone();
-    let factor = terms::Factor { numerator, denominator };
     let size = match dimension {
         Dimension::StringLengths => terms::scale_strings(&mut copy, factor),
         Dimension::Integers => terms::scale_integers(&mut copy, factor),
         Dimension::Arguments => terms::scale_arguments(&mut copy, factor),
         Dimension::Widths => widths::scale(&mut copy, factor),
-        Dimension::Assertions => assertions::repeat(&mut copy, numerator),
+        Dimension::Assertions => assertions::repeat(&mut copy, factor.numerator),
     }?;
-    Some(Scaled { factor: f64::from(numerator) / f64::from(denominator), size, script: copy })
+    Some(Scaled { factor: f64::from(factor.numerator) / f64::from(factor.denominator), size, script: copy })
 }
 
 /// The script without what it says of its status, which a change makes a lie.

@@ -43,9 +43,8 @@ impl Judge<'_> {
         // Each seed counts its instances from 1, and a short hunt sees only the first few.
         let turn = case.seed.bytes().map(u32::from).fold(case.number, u32::wrapping_add);
         for &prover in self.provers {
-            let of = (prover.name(), case.seed.as_str());
             let served = prover.for_screening(self.interrupt).filter(|_| !turn.is_multiple_of(PROCESS_ONE_IN));
-            let limit = ladder.map_or(self.limit, |ladder| ladder.limit(of, self.limit));
+            let limit = ladder.map_or(self.limit, |ladder| ladder.limit(prover.name(), &case.seed, self.limit));
             let ask = |limit| Testimony::of(served.unwrap_or(prover), &case.script, limit, self.interrupt);
             let mut testimony = ask(limit)?;
             // A model that nobody has checked yet is worth the whole limit.
@@ -54,7 +53,7 @@ impl Judge<'_> {
                 testimony.check_seconds += earlier.seconds();
             }
             if let Some(ladder) = ladder {
-                ladder.note(of, &testimony.timed, limit, self.limit);
+                ladder.note(prover.name(), &case.seed, &testimony.timed, limit, self.limit);
             }
             is_evidence &= served.is_none() && (limit == self.limit || testimony.seconds() < limit.as_secs_f64());
             testimonies.push(testimony);

@@ -196,7 +196,7 @@ impl Property for KeptFinding<'_> {
         if self.witness.as_ref().is_some_and(|witness| witness.carried_to(script).is_none()) {
             return Ok(Judgement::Fails);
         }
-        self.prescreen.judge((self.guilty, rigour), interrupt, |rigour| {
+        self.prescreen.judge(self.guilty, rigour, interrupt, |rigour| {
             if !self.is_wrong(rigour.prover(self.guilty, interrupt), script, interrupt)? {
                 return Ok(Judgement::Fails);
             }

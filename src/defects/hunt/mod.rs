@@ -209,14 +209,15 @@ pub fn hunt<E: From<OracleError>>(
     state: &mut State,
     interrupt: &Interrupt,
 ) -> Result<Ended, E> {
-    hunt_screened(source, provers, (plan, &Screening::Off), keeper, state, interrupt)
+    hunt_screened(source, provers, plan, &Screening::Off, keeper, state, interrupt)
 }
 
 /// As [`hunt`], with instances screened first.
 pub(crate) fn hunt_screened<E: From<OracleError>>(
     source: &dyn Source,
     provers: &[&dyn Prover],
-    (plan, screening): (&Plan<'_>, &Screening),
+    plan: &Plan<'_>,
+    screening: &Screening,
     keeper: &mut dyn Keeper<E>,
     state: &mut State,
     interrupt: &Interrupt,

@@ -28,7 +28,7 @@ impl Tally {
         self.refusals
             .iter()
             .filter(|(solver, refusals)| nearly_all(solver, refusals.count))
-            .map(|each| self.line(each))
+            .map(|(solver, refusals)| self.line(solver, refusals))
             .collect()
     }
 
@@ -37,12 +37,14 @@ impl Tally {
     pub fn nothing_compared(&self) -> Option<String> {
         let is_refused = self.instances > 0 && self.refused as f64 > NEARLY_ALL * self.instances as f64;
         (is_refused && self.judged == 0 && self.findings.is_empty()).then(|| {
-            let lines: Vec<String> = self.refusals.iter().map(|each| self.line(each)).collect();
+            let lines: Vec<String> =
+                self.refusals.iter().map(|(solver, refusals)| self.line(solver, refusals)).collect();
             format!("nothing was compared: {}", lines.join("; "))
         })
     }
 
-    fn line(&self, (solver, Refusals { count, words }): (&String, &Refusals)) -> String {
+    fn line(&self, solver: &str, refusals: &Refusals) -> String {
+        let Refusals { count, words } = refusals;
         format!("{solver} refuses {count} of {} scripts: {words}", self.asked_of(solver))
     }
 

@@ -39,7 +39,7 @@ struct OfSolver {
 
 impl Ladder {
     /// The limit of a solver's next instance of a seed. A solver has the `whole` one until its first answer.
-    pub(super) fn limit(&self, (solver, seed): (&str, &str), whole: Duration) -> Duration {
+    pub(super) fn limit(&self, solver: &str, seed: &str, whole: Duration) -> Duration {
         match self.solvers().get(solver) {
             Some(OfSolver { quickest: Some(quickest), next }) => {
                 next.get(seed).copied().unwrap_or(SHORTEST).max(STARTS * *quickest).min(whole)
@@ -49,7 +49,7 @@ impl Ladder {
     }
 
     /// Takes in a run that had this `limit`.
-    pub(super) fn note(&self, (solver, seed): (&str, &str), run: &Timed, limit: Duration, whole: Duration) {
+    pub(super) fn note(&self, solver: &str, seed: &str, run: &Timed, limit: Duration, whole: Duration) {
         let mut solvers = self.solvers();
         let OfSolver { quickest, next } = solvers.entry(solver.to_owned()).or_default();
         let limit = match run.answer {
@@ -83,13 +83,13 @@ mod tests {
     const NEVER: u64 = 9999;
 
     /// The limits of instances that need so many milliseconds.
-    fn limits(ladder: &Ladder, of: (&str, &str), needed: &[u64]) -> Vec<u128> {
+    fn limits(ladder: &Ladder, solver: &str, seed: &str, needed: &[u64]) -> Vec<u128> {
         let whole = Duration::from_millis(500);
         let ask = |needed: Duration| {
-            let limit = ladder.limit(of, whole);
+            let limit = ladder.limit(solver, seed, whole);
             let answer = if needed <= limit { Answer::Sat } else { Answer::Timeout };
             let run = Timed { answer, cpu_seconds: needed.min(limit).as_secs_f64(), ..Timed::skipped() };
-            ladder.note(of, &run, limit, whole);
+            ladder.note(solver, seed, &run, limit, whole);
             limit.as_millis()
         };
         needed.iter().copied().map(Duration::from_millis).map(ask).collect()
@@ -98,17 +98,17 @@ mod tests {
     #[test]
     fn a_hard_seed_gets_what_it_needs_and_a_hard_instance_does_not() {
         let ladder = Ladder::default();
-        assert_eq!(limits(&ladder, ("z3", "easy"), &[4, NEVER, 4, 4]), [500, 25, 50, 25]);
-        assert_eq!(limits(&ladder, ("z3", "hard"), &[120; 6]), [25, 50, 100, 200, 180, 180]);
-        assert_eq!(limits(&ladder, ("z3", "hopeless"), &[NEVER; 7]), [25, 50, 100, 200, 400, 500, 25]);
-        assert_eq!(limits(&ladder, ("z3", "easy"), &[4]), [25]);
+        assert_eq!(limits(&ladder, "z3", "easy", &[4, NEVER, 4, 4]), [500, 25, 50, 25]);
+        assert_eq!(limits(&ladder, "z3", "hard", &[120; 6]), [25, 50, 100, 200, 180, 180]);
+        assert_eq!(limits(&ladder, "z3", "hopeless", &[NEVER; 7]), [25, 50, 100, 200, 400, 500, 25]);
+        assert_eq!(limits(&ladder, "z3", "easy", &[4]), [25]);
     }
 
     #[test]
     fn a_solver_that_starts_slowly_loses_no_instance_for_that() {
         let ladder = Ladder::default();
-        limits(&ladder, ("z3", "one"), &[4]);
-        assert_eq!(limits(&ladder, ("debug", "one"), &[100]), [500]);
-        assert_eq!(limits(&ladder, ("debug", "other"), &[100, 100]), [300, 300]);
+        limits(&ladder, "z3", "one", &[4]);
+        assert_eq!(limits(&ladder, "debug", "one", &[100]), [500]);
+        assert_eq!(limits(&ladder, "debug", "other", &[100, 100]), [300, 300]);
     }
 }

@@ -166,7 +166,7 @@ pub fn learn(
             return Ok(lesson);
         }
     }
-    assertions::learn(core, Symbol::new(name), (&fragment, others), rng, is_slow, &mut lesson)?;
+    assertions::learn(core, Symbol::new(name), &fragment, others, rng, is_slow, &mut lesson)?;
     Ok(lesson)
 }
 

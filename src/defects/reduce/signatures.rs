@@ -52,7 +52,7 @@ fn attributes(tokens: &Tokens, items: &[usize]) -> Vec<(usize, usize)> {
     each.map(|attribute| (attribute[0], attribute[attribute.len() - 1])).collect()
 }
 
-fn without_attributes(tokens: &Tokens, (list, items): (usize, &[usize]), goes: impl Fn(usize) -> bool) -> Patch {
+fn without_attributes(tokens: &Tokens, list: usize, items: &[usize], goes: impl Fn(usize) -> bool) -> Patch {
     let (gone, kept): (Vec<_>, Vec<_>) = attributes(tokens, items).into_iter().partition(|&(keyword, _)| goes(keyword));
     let ranges = if kept.is_empty() {
         vec![list..items[0], tokens.span(items[0]).end..tokens.span(list).end]
@@ -66,7 +66,7 @@ fn without_attributes(tokens: &Tokens, (list, items): (usize, &[usize]), goes: i
 fn remarks(tokens: &Tokens) -> Vec<Patch> {
     let each = tokens
         .lists(&["!"])
-        .map(|(list, items)| without_attributes(tokens, (list, &items), |it| tokens.word(it) != ":pattern"));
+        .map(|(list, items)| without_attributes(tokens, list, &items, |it| tokens.word(it) != ":pattern"));
     each.filter(|patch| !patch.is_empty()).collect()
 }
 
@@ -74,7 +74,7 @@ fn patterns(tokens: &Tokens) -> Vec<Patch> {
     let mut patches = Vec::new();
     for (list, items) in tokens.lists(&["!"]) {
         for (keyword, last) in attributes(tokens, &items) {
-            patches.push(without_attributes(tokens, (list, &items), |it| it == keyword));
+            patches.push(without_attributes(tokens, list, &items, |it| it == keyword));
             if let terms @ [_, _, ..] = &tokens.items(last)[..] {
                 patches.extend(terms.iter().map(|&term| vec![tokens.without(term)]));
             }
@@ -91,16 +91,25 @@ fn pattern_terms(tokens: &Tokens) -> Vec<Patch> {
     pairs.map(|(term, argument)| tokens.replacing(term, tokens.all(), &tokens.words(argument).join(" "))).collect()
 }
 
+/// A list that introduces names, such as a `let` or a declaration, by the positions of itself and its first two items.
+#[derive(Clone, Copy)]
+struct Binder {
+    list: usize,
+    bound: usize,
+    body: usize,
+}
+
 /// Takes some bindings away, and with the last one the binder.
-fn unbound(tokens: &Tokens, (list, bound, body): (usize, usize, usize), gone: &[usize]) -> Patch {
+fn unbound(tokens: &Tokens, binder: Binder, gone: &[usize]) -> Patch {
+    let Binder { list, bound, body } = binder;
     if gone.len() < tokens.items(bound).len() {
         return gone.iter().map(|&binding| tokens.without(binding)).collect();
     }
     vec![(list..body, String::new()), tokens.without(tokens.span(body).end)]
 }
 
-fn binders<'a>(tokens: &'a Tokens, heads: &'a [&str]) -> impl Iterator<Item = (usize, usize, usize)> + 'a {
-    tokens.lists(heads).filter_map(|(list, items)| Some((list, *items.first()?, *items.get(1)?)))
+fn binders<'a>(tokens: &'a Tokens, heads: &'a [&str]) -> impl Iterator<Item = Binder> + 'a {
+    tokens.lists(heads).filter_map(|(list, items)| Some(Binder { list, bound: *items.first()?, body: *items.get(1)? }))
 }
 
 fn bindings(tokens: &Tokens) -> Vec<Patch> {
@@ -111,7 +120,7 @@ fn bindings(tokens: &Tokens) -> Vec<Patch> {
         let places = &places[tokens.word(name)];
         places.get(places.partition_point(|&at| at < body)).is_some_and(|at| tokens.span(body).contains(at))
     };
-    let each = binders(tokens, &["let", "forall", "exists"]).map(|binder @ (_, bound, body)| {
+    let each = binders(tokens, &["let", "forall", "exists"]).map(|binder @ Binder { bound, body, .. }| {
         let mut unused = tokens.items(bound);
         unused.retain(|&binding| !occurs(binding + 1, body));
         unbound(tokens, binder, &unused)
@@ -121,7 +130,7 @@ fn bindings(tokens: &Tokens) -> Vec<Patch> {
 
 /// Writes the value of a `let` in the place of its name.
 fn lets(tokens: &Tokens) -> Vec<Patch> {
-    let each = binders(tokens, &["let"]).flat_map(|binder @ (_, bound, body)| {
+    let each = binders(tokens, &["let"]).flat_map(|binder @ Binder { bound, body, .. }| {
         tokens.items(bound).into_iter().filter(|&it| tokens.items(it).len() == 2).map(move |binding| {
             let uses = tokens.replacing(binding + 1, tokens.span(body), &tokens.words(binding + 2).join(" "));
             [uses, unbound(tokens, binder, &[binding])].concat()
@@ -139,7 +148,9 @@ pub(super) struct Datatype {
 
 pub(super) fn declared_datatypes(tokens: &Tokens) -> Vec<Datatype> {
     let mut found = Vec::new();
-    for (command, names, bodies) in binders(tokens, &["declare-datatypes", "declare-datatype"]) {
+    for Binder { list: command, bound: names, body: bodies } in
+        binders(tokens, &["declare-datatypes", "declare-datatype"])
+    {
         let (whole, heads, each) = (vec![tokens.without(command)], tokens.items(names), tokens.items(bodies));
         if tokens.word(names) != "(" {
             found.push(Datatype { name: names, constructors: each, removal: whole });
@@ -210,7 +221,7 @@ fn sorts(tokens: &Tokens) -> Vec<Patch> {
 
 /// A function or constructor loses a parameter, and each of its applications the argument.
 fn parameters(tokens: &Tokens) -> Vec<Patch> {
-    let functions = binders(tokens, &["declare-fun", "define-fun"]).map(|(_, name, list)| (name, tokens.items(list)));
+    let functions = binders(tokens, &["declare-fun", "define-fun"]).map(|it| (it.bound, tokens.items(it.body)));
     let constructors = declared_datatypes(tokens).into_iter().flat_map(|it| it.constructors);
     let mut patches = Vec::new();
     for (name, parameters) in

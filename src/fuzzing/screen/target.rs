@@ -50,7 +50,7 @@ pub(super) fn run(
         }
     };
     let options = RunOptions { model: asking.is_some(), soft_limit: most_work, ..RunOptions::default() };
-    let (answer, run) = target.solve_pausing(&text, (&Limits::cpu(limit.as_secs_f64()), pause), interrupt, options)?;
+    let (answer, run) = target.solve_pausing(&text, &Limits::cpu(limit.as_secs_f64()), pause, interrupt, options)?;
     let output = run.stdout_text();
     let work = output.lines().rev().find_map(|line| line.strip_prefix("(:rlimit ")?.strip_suffix(')')?.parse().ok());
     let counters = output.find("\n(:").filter(|_| counts).map(|at| statistics(&output[at..])).unwrap_or_default();

@@ -71,7 +71,7 @@ pub(super) fn figures(study: &Study) -> Vec<Figure> {
                 Err("Not every run measured coverage, so the front has two objectives.".into())
             }
             (_, None) => Ok(in_space(study, &points)),
-            (_, Some(axes)) => Ok(projection(study, &points, axes)),
+            (_, Some((x, y))) => Ok(projection(study, &points, x, y)),
         },
         data: data.clone(),
     };
@@ -236,7 +236,7 @@ fn in_space(study: &Study, points: &[Point]) -> Drawing {
     space::draw((WIDE.0, 500.0), titles, placed.collect(), &legend(study, false))
 }
 
-fn projection(study: &Study, points: &[Point], (x, y): (usize, usize)) -> Drawing {
+fn projection(study: &Study, points: &[Point], x: usize, y: usize) -> Drawing {
     let axis = |objective: usize| {
         let (name, unit) = points[0].axes.names()[objective];
         Axis::new(format!("{name} [{unit}]"), Scale::linear(points.iter().map(|point| point.objectives[objective])))

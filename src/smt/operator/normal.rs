@@ -67,7 +67,7 @@ fn each_term(script: &mut Script, mut change: impl FnMut(&mut Terms, TermId) -> 
 }
 
 fn expand_lets(script: &mut Script, most: usize) -> Option<()> {
-    each_term(script, |terms, root| expanded(terms, root, &FxHashMap::default(), (most, MOST_NESTING)))
+    each_term(script, |terms, root| expanded(terms, root, &FxHashMap::default(), most, MOST_NESTING))
 }
 
 /// `term` with the variables of `scope` replaced and every `let` in it expanded; `None` if that makes too many terms, or
@@ -76,7 +76,8 @@ fn expanded(
     terms: &mut Terms,
     term: TermId,
     scope: &FxHashMap<Symbol, TermId>,
-    (most, nesting): (usize, usize),
+    most: usize,
+    nesting: usize,
 ) -> Option<TermId> {
     let nesting = nesting.checked_sub(1)?;
     let mut done: FxHashMap<TermId, TermId> = FxHashMap::default();
@@ -112,7 +113,7 @@ fn expanded(
                 for ((name, _), value) in parts.binders.iter().zip(inside) {
                     scope.insert(*name, done[value]);
                 }
-                expanded(terms, *arguments.last()?, &scope, (most, nesting))?
+                expanded(terms, *arguments.last()?, &scope, most, nesting)?
             }
             Head::Annotation(_) => done[arguments.first()?],
             Head::Forall | Head::Exists | Head::Binder(_) | Head::Match => {
@@ -173,7 +174,7 @@ fn inlined(terms: &mut Terms, root: TermId, definition: &Definition, most: usize
             Head::Constant(name) | Head::Function(name) if name == definition.name => {
                 let names = definition.parameters.iter().map(|(name, _)| *name);
                 let scope = names.zip(arguments).collect();
-                expanded(terms, definition.body, &scope, (most, MOST_NESTING))?
+                expanded(terms, definition.body, &scope, most, MOST_NESTING)?
             }
             _ if arguments == terms.arguments(term) => term,
             _ => terms.with_arguments(term, &arguments),

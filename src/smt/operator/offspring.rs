@@ -68,9 +68,9 @@ pub fn offspring(
         }
     }
     let mut batch: Vec<Offspring> = Vec::with_capacity(parents.len());
-    for (slot, (child, rng)) in children.into_iter().zip(&mut generators).enumerate() {
+    for (slot, ((child, crossed), rng)) in children.into_iter().zip(&mut generators).enumerate() {
         let known = |hash: u128| seen(hash) || batch.iter().any(|each| each.fingerprint == hash);
-        let next = vary(child, slot, variation, rng, context, &known);
+        let next = vary(child, crossed, slot, variation, rng, context, &known);
         batch.push(next);
     }
     batch
@@ -90,7 +90,8 @@ fn cross_in_fragment(
 
 /// Mutates the child in a slot with the mutation probability, and further while it is a duplicate.
 fn vary(
-    (mut script, crossed): (Script, bool),
+    mut script: Script,
+    crossed: bool,
     slot: usize,
     variation: &Variation<'_>,
     rng: &mut FuzzRng,

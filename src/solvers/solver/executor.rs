@@ -61,7 +61,7 @@ impl Executor for NewProcess {
             // Before the command's own variables, which may say otherwise.
             command.environment.insert(0, ("GCOV_PREFIX".into(), scratch.path().into()));
         }
-        run_pausing((command, task.pause), limits, interrupt)
+        run_pausing(command, task.pause, limits, interrupt)
     }
 
     fn forks(&self) -> bool {

@@ -222,23 +222,24 @@ impl Solver {
         interrupt: &Interrupt,
         options: RunOptions,
     ) -> Result<(Answer, Run), ProcessError> {
-        self.solve_pausing(text, (limits, None), interrupt, options)
+        self.solve_pausing(text, limits, None, interrupt, options)
     }
 
     /// The same, with a pause if there is one.
     pub(crate) fn solve_pausing(
         &self,
         text: &str,
-        limits: (&Limits, Option<Pause<'_>>),
+        limits: &Limits,
+        pause: Option<Pause<'_>>,
         interrupt: &Interrupt,
         options: RunOptions,
     ) -> Result<(Answer, Run), ProcessError> {
         let again = options.again();
-        let first = self.solve_once(text, limits, interrupt, options)?;
+        let first = self.solve_once(text, limits, pause, interrupt, options)?;
         match again.filter(|_| first.0 == Answer::Killed && !interrupt.is_set()) {
             Some(options) => {
                 tracing::warn!(solver = self.label(), "the solver was killed from outside; running it again");
-                self.solve_once(text, limits, interrupt, options)
+                self.solve_once(text, limits, pause, interrupt, options)
             }
             None => Ok(first),
         }
@@ -248,7 +249,8 @@ impl Solver {
     fn solve_once(
         &self,
         text: &str,
-        (limits, pause): (&Limits, Option<Pause<'_>>),
+        limits: &Limits,
+        pause: Option<Pause<'_>>,
         interrupt: &Interrupt,
         options: RunOptions,
     ) -> Result<(Answer, Run), ProcessError> {

@@ -180,12 +180,13 @@ pub fn find_program(name: &str) -> Result<PathBuf, ProcessError> {
 /// # Errors
 /// When the process cannot be started or watched. A process that fails, hangs, crashes or is stopped is a [`Run`].
 pub fn run(command: Command, limits: &Limits, interrupt: &Interrupt) -> Result<Run, ProcessError> {
-    run_pausing((command, None), limits, interrupt)
+    run_pausing(command, None, limits, interrupt)
 }
 
 /// The same, with a pause if there is one.
 pub(crate) fn run_pausing(
-    (command, pause): (Command, Option<Pause<'_>>),
+    command: Command,
+    pause: Option<Pause<'_>>,
     limits: &Limits,
     interrupt: &Interrupt,
 ) -> Result<Run, ProcessError> {

@@ -33,7 +33,7 @@ impl Workshop<'_> {
         good: &'a InstalledProver,
     ) -> anyhow::Result<StillGood<'a>> {
         let limit = self.good.good_limit.unwrap_or(self.args.limit() * LIMITS);
-        StillGood::of(self.script, property, (good, limit), self.meter, self.interrupt)?.map_err(|timed| {
+        StillGood::of(self.script, property, good, limit, self.meter, self.interrupt)?.map_err(|timed| {
             anyhow!(
                 "{} is not a good version: {} within {}; choose another --good, or a longer --good-limit",
                 good.name(),

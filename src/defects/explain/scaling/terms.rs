@@ -14,6 +14,9 @@ pub(super) struct Factor {
 }
 
 impl Factor {
+    /// The factor that changes nothing.
+    pub(super) const ONE: Factor = Factor { numerator: 1, denominator: 1 };
+
     /// A number of things, scaled and rounded.
     pub(super) fn of(self, count: usize) -> usize {
         let (numerator, denominator) = (self.numerator as usize, self.denominator as usize);

@@ -76,7 +76,7 @@ fn term(terms: &mut Terms, parts: Parts<'_>, factor: Factor) -> Option<TermId> {
             Some(terms.literal(LiteralKind::Binary, wanted, &digits))
         }
         Head::Operator(op) if !parts.arguments.is_empty() => {
-            let indices = indices(op, parts.words, (terms.sort(parts.arguments[0]), wanted), factor)?;
+            let indices = indices(op, parts.words, terms.sort(parts.arguments[0]), wanted, factor)?;
             let applied = applied(terms, op, &indices, parts.arguments)?;
             fitted(terms, applied, wanted)
         }
@@ -89,7 +89,7 @@ fn term(terms: &mut Terms, parts: Parts<'_>, factor: Factor) -> Option<TermId> {
 }
 
 /// The indices with which an operator turns a first argument of the sort `from` into a term of the sort `to`.
-fn indices(op: Op, old: &[u32], (from, to): (Sort, Sort), factor: Factor) -> Option<Vec<u32>> {
+fn indices(op: Op, old: &[u32], from: Sort, to: Sort, factor: Factor) -> Option<Vec<u32>> {
     Some(match (op.name(), old) {
         ("extract", &[_, low]) => {
             let low = index(low, factor).min(from.width()?.checked_sub(to.width()?)?);

@@ -41,7 +41,7 @@ impl Shown<'_> {
             _ => false,
         };
         let asking = is_about_model.then(|| prover.asking_for_model(&self.script)).flatten();
-        as_given(asking.as_ref().unwrap_or(&self.script), (prover, testimony))
+        as_given(asking.as_ref().unwrap_or(&self.script), prover, testimony)
     }
 
     /// The assignment that satisfies the script; empty if none is known.
@@ -73,14 +73,17 @@ impl Shown<'_> {
             seen: self.is_once().then_some(&self.testimonies),
             size_note,
         };
-        let (mut page, own) = (markdown(self.found, &texts), guilty.and_then(|it| as_given(&self.script, it).ok()));
+        let (mut page, own) = (
+            markdown(self.found, &texts),
+            guilty.and_then(|(prover, testimony)| as_given(&self.script, prover, testimony).ok()),
+        );
         if without_own_options(&self.script).is_some() {
             page += "\nThe instance has options or tactics of its own. Before you report it, check that none of them permits this result.\n";
         }
         let mut others = std::collections::BTreeMap::<String, Vec<&str>>::new();
         for testimony in &self.testimonies {
             let prover = provers.iter().find(|it| it.name() == testimony.solver);
-            let text = prover.and_then(|prover| as_given(&self.script, (*prover, testimony)).ok());
+            let text = prover.and_then(|prover| as_given(&self.script, *prover, testimony).ok());
             if let Some(text) = text.filter(|text| Some(text) != own.as_ref() && text.len() <= MOST_REPEATED) {
                 others.entry(text).or_default().push(&testimony.solver);
             }
@@ -107,7 +110,7 @@ impl Shown<'_> {
 }
 
 /// The script as a solver was given it.
-fn as_given(script: &Script, (prover, testimony): (&dyn Prover, &Testimony)) -> Result<String, PrintError> {
+fn as_given(script: &Script, prover: &dyn Prover, testimony: &Testimony) -> Result<String, PrintError> {
     let script = testimony.form.of(script);
     written(prover.adapted(&script).as_ref().unwrap_or(&script), prover.dialect(), Some(prover.name()))
 }

@@ -23,7 +23,8 @@ const MOST: usize = 6;
 pub(super) fn learn(
     core: &Script,
     name: Symbol,
-    (fragment, others): (&Fragment, Option<&[&Script]>),
+    fragment: &Fragment,
+    others: Option<&[&Script]>,
     rng: &mut FuzzRng,
     is_slow: IsSlow<'_>,
     lesson: &mut Lesson,

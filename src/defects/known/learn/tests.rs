@@ -257,8 +257,9 @@ fn three_assertions_are_learned_together_and_one_is_not() {
     let together = |slow: &str| {
         let (slow, mut lesson) = (pattern(slow), Lesson::default());
         let mut is_slow = |script: &Script| Ok(slow.occurs(script));
-        let (name, fragment) = (Symbol::new("known"), (&Fragment::standard(), None));
-        assertions::learn(&core, name, fragment, &mut rng_for(1, 0, 0), &mut is_slow, &mut lesson).expect("no solver");
+        let (name, fragment) = (Symbol::new("known"), Fragment::standard());
+        assertions::learn(&core, name, &fragment, None, &mut rng_for(1, 0, 0), &mut is_slow, &mut lesson)
+            .expect("no solver");
         lesson
     };
     let three = together(

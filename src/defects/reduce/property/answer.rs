@@ -248,8 +248,7 @@ impl Property for KeptAnswer<'_> {
         if self.quick_limit.is_some() && limit > 3 * QUICK_MARGIN {
             return self.judge_once(script, Rigour::Whole, limit, interrupt);
         }
-        self.prescreen
-            .judge((self.target, rigour), interrupt, |rigour| self.judge_once(script, rigour, limit, interrupt))
+        self.prescreen.judge(self.target, rigour, interrupt, |rigour| self.judge_once(script, rigour, limit, interrupt))
     }
 }
 

@@ -30,7 +30,8 @@ impl<'a> StillGood<'a> {
     pub(crate) fn of(
         input: &Script,
         property: &'a dyn Property,
-        (good, limit): (&'a dyn Prover, Duration),
+        good: &'a dyn Prover,
+        limit: Duration,
         meter: &'a Meter,
         interrupt: &Interrupt,
     ) -> Result<Result<Self, Timed>, OracleError> {

@@ -92,7 +92,7 @@ impl Property for Opposed<'_> {
     }
 
     fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
-        self.prescreen.judge((self.target, rigour), interrupt, |rigour| {
+        self.prescreen.judge(self.target, rigour, interrupt, |rigour| {
             Ok(if self.truth_by(rigour, script, interrupt)?.is_ok() { Judgement::Holds } else { Judgement::Fails })
         })
     }

@@ -15,7 +15,8 @@ impl Prescreen {
     /// The judgement of new processes, unless a look fails on fork servers. `judge` asks [`Rigour::prover`] of each solver.
     pub(crate) fn judge(
         &self,
-        (target, rigour): (&dyn Prover, Rigour),
+        target: &dyn Prover,
+        rigour: Rigour,
         interrupt: &Interrupt,
         judge: impl Fn(Rigour) -> Result<Judgement, OracleError>,
     ) -> Result<Judgement, OracleError> {

@@ -106,7 +106,7 @@ impl BitVectors {
     }
 
     /// A random operator applied; a predicate stays one.
-    fn made(&self, (op, kind): (Op, Kind), build: &mut Build<'_>) -> Option<TermId> {
+    fn made(&self, op: Op, kind: Kind, build: &mut Build<'_>) -> Option<TermId> {
         let most = build.parameters.max_width;
         match kind {
             Kind::Plain { operands: 1, .. } => {
@@ -220,14 +220,14 @@ impl Part for BitVectors {
     }
 
     fn term(&self, build: &mut Build<'_>) -> Option<TermId> {
-        let operator = *pick(build.rng, &self.terms)?;
-        let term = self.made(operator, build)?;
-        if is_predicate(operator.1) { as_bit(term, build) } else { Some(term) }
+        let (op, kind) = *pick(build.rng, &self.terms)?;
+        let term = self.made(op, kind, build)?;
+        if is_predicate(kind) { as_bit(term, build) } else { Some(term) }
     }
 
     fn predicate(&self, build: &mut Build<'_>) -> Option<TermId> {
-        let operator = *pick(build.rng, &self.predicates)?;
-        self.made(operator, build)
+        let (op, kind) = *pick(build.rng, &self.predicates)?;
+        self.made(op, kind, build)
     }
 
     fn argument(&self, sort: Sort, build: &mut Build<'_>) -> Option<TermId> {

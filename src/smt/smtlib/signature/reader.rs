@@ -175,7 +175,7 @@ impl Reader<'_> {
                 ":linear" => signature.linear = true,
                 ":beyond-standard" => signature.beyond_standard = true,
                 keyword => match rest.next() {
-                    Some(value) => Self::with_value(signature, (attribute, keyword), value, scope)?,
+                    Some(value) => Self::with_value(signature, attribute, keyword, value, scope)?,
                     None => return attribute.fault(format!("{keyword} needs a value")),
                 },
             }
@@ -186,7 +186,8 @@ impl Reader<'_> {
     /// Takes in an attribute that has a value.
     fn with_value<'a>(
         signature: &mut Signature,
-        (attribute, keyword): (&Expression<'a>, &str),
+        attribute: &Expression<'a>,
+        keyword: &str,
         value: &Expression<'a>,
         scope: &mut Scope<'a>,
     ) -> Result<(), Fault> {

@@ -70,7 +70,7 @@ impl Forking {
         };
         let shared = self.state_of(&kind);
         let state = || shared.lock().unwrap_or_else(PoisonError::into_inner);
-        let Some(server) = self.server(&mut state(), (&kind, &task.command), patience, interrupt)? else {
+        let Some(server) = self.server(&mut state(), &kind, &task.command, patience, interrupt)? else {
             return Ok(None);
         };
         let scratch = task.scratch().map_err(std::io::Error::other)?;
@@ -104,7 +104,8 @@ impl Forking {
     fn server(
         &self,
         state: &mut State,
-        (kind, command): (&Kind, &Command),
+        kind: &Kind,
+        command: &Command,
         patience: u32,
         interrupt: &Interrupt,
     ) -> Result<Option<Arc<Server>>, NotServed> {

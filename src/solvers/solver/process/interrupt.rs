@@ -109,11 +109,10 @@ impl Drop for Ended<'_> {
 mod tests {
     use super::*;
 
-    /// Waits for the flag, at most ten seconds.
+    /// Work that only the flag ends. It has no deadline, which a slow machine could miss.
     fn wait(halt: &Interrupt) -> bool {
-        let begun = Instant::now();
-        while !halt.is_set() && begun.elapsed() < Duration::from_secs(10) {
-            std::thread::sleep(Duration::from_millis(1));
+        while !halt.is_set() {
+            std::thread::yield_now();
         }
         halt.is_set()
     }

@@ -19,7 +19,7 @@ impl Slow<'_> {
     /// [`OracleError`]
     pub fn lack(&self, script: &Script, interrupt: &Interrupt) -> Result<String, OracleError> {
         let limit = self.settings.limit;
-        Ok(match self.lack_within(script, (limit, Rigour::Input), interrupt)? {
+        Ok(match self.lack_within(script, limit, Rigour::Input, interrupt)? {
             Ok(timed) => {
                 let Timed { answer, cpu_seconds, .. } = timed;
                 let target = self.target.name();
@@ -37,14 +37,15 @@ impl Slow<'_> {
     /// # Errors
     /// [`OracleError`]
     pub fn lack_at_first_look(&self, script: &Script, interrupt: &Interrupt) -> Result<Option<String>, OracleError> {
-        Ok(self.lack_within(script, (self.look(), Rigour::Look), interrupt)?.err())
+        Ok(self.lack_within(script, self.look(), Rigour::Look, interrupt)?.err())
     }
 
     /// The target's run under a limit, if it is slow; else why it is not, in words.
     fn lack_within(
         &self,
         script: &Script,
-        (limit, rigour): (Duration, Rigour),
+        limit: Duration,
+        rigour: Rigour,
         interrupt: &Interrupt,
     ) -> Result<Result<Timed, String>, OracleError> {
         let (target, reference) = (self.target.name(), self.reference.name());

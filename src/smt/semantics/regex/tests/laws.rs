@@ -13,7 +13,7 @@ fn first_match(text: &[u32], expression: &Expression, shortest: usize) -> Option
         .find(|&(start, end)| expression.has(&text[start..end]))
 }
 
-fn replaced(text: &[u32], (start, end): (usize, usize), by: &[u32]) -> Vec<u32> {
+fn replaced(text: &[u32], start: usize, end: usize, by: &[u32]) -> Vec<u32> {
     [&text[..start], by, &text[end..]].concat()
 }
 
@@ -39,12 +39,12 @@ proptest! {
         let mut pool = Regexes::new();
         let regex = expression.build(&mut pool);
         let (mut budget, by) = (Budget::default(), word("xy"));
-        let expected = first_match(&text, &expression, 0).map_or_else(|| text.clone(), |at| replaced(&text, at, &by));
+        let expected = first_match(&text, &expression, 0).map_or_else(|| text.clone(), |(start, end)| replaced(&text, start, end, &by));
         prop_assert_eq!(pool.replace(&text, regex, &by, &mut budget), Ok(expected));
 
         let (mut expected, mut rest) = (Vec::new(), text.as_slice());
         while let Some((first, end)) = first_match(rest, &expression, 1) {
-            expected.extend_from_slice(&replaced(&rest[..end], (first, end), &by));
+            expected.extend_from_slice(&replaced(&rest[..end], first, end, &by));
             rest = &rest[end..];
         }
         expected.extend_from_slice(rest);
