@@ -5,6 +5,8 @@
 pub(crate) mod defects;
 pub(crate) mod experiments;
 mod command_line;
+pub(crate) mod first_release;
+mod methods;
 pub(crate) mod paths;
 pub(crate) mod run;
 

@@ -1,6 +1,6 @@
 //! SMT-LIB scripts: reading, printing, evaluating, generating and mutating them. A module uses only those above it.
 
-pub mod smtlib; // text ⇄ script: lexer, parser, sort checker, printers
+pub(crate) mod smtlib; // text ⇄ script: lexer, parser, sort checker, printers
 pub(crate) mod text; // a file as people save it → its text
 pub mod semantics; // the values of terms under a model
 pub mod generator; // fresh scripts

@@ -12,6 +12,7 @@ pub mod search {
 
 /// The search loop.
 pub mod campaign {
+    pub use self::CompareTraces as Similarity;
     pub use crate::compat::defects::Confirmable;
     pub use crate::compat::run::campaign::{Campaign, Setup, Source};
     pub use crate::compat::run::examiner::{Confirm, Learn, Learned};

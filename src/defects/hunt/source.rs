@@ -1,6 +1,8 @@
 //! Where instances come from: the seeds themselves, STORM's instances of them, or (`chains.rs`) mutants.
 
+use std::collections::HashMap;
 use std::fmt::Debug;
+use std::sync::OnceLock;
 
 use super::seeds::{Prepared, Seeds, Unusable};
 use crate::defects::oracle::OracleError;
@@ -178,17 +180,37 @@ pub trait FirstAssignment: Debug + Sync {
 /// second is any, the third is inclined to refute it, and so on.
 #[derive(Debug)]
 pub struct Storm<'a> {
-    seeds: &'a dyn Seeds,
+    pub(crate) seeds: &'a dyn Seeds,
     settings: StormSettings,
     first: Option<&'a dyn FirstAssignment>,
     /// The seeds as they are used: without `let`s and questions.
     prepared: Prepared<Script>,
+    /// First assignments by seed, from [`Storm::set_model`]. They take precedence over `first`.
+    pub(crate) models: HashMap<usize, Interpretation>,
+    /// The list of [`Storm::prepared`], once somebody has asked for it.
+    pub(crate) usable: OnceLock<UsableSeeds>,
+}
+
+/// All seeds that STORM can use.
+#[derive(Debug, Default)]
+pub(crate) struct UsableSeeds {
+    /// Their numbers among all seeds.
+    pub(crate) numbers: Vec<usize>,
+    /// Their names and prepared scripts.
+    pub(crate) scripts: Vec<(String, Script)>,
 }
 
 impl<'a> Storm<'a> {
     /// STORM on these seeds; those that [`prepared`] does not take give nothing.
     pub fn new(seeds: &'a dyn Seeds, settings: StormSettings) -> Self {
-        Storm { seeds, settings, first: None, prepared: Prepared::new() }
+        Storm {
+            seeds,
+            settings,
+            first: None,
+            prepared: Prepared::new(),
+            models: HashMap::new(),
+            usable: OnceLock::new(),
+        }
     }
 
     /// The same, with first assignments from somebody.
@@ -258,7 +280,10 @@ impl Source for Storm<'_> {
             return Ok(None);
         }
         let mut rng = rng_for(master, seed as u32, round);
-        let (assignment, seconds) = self.assignment(&script, round, &mut rng)?;
+        let (assignment, seconds) = match self.models.get(&seed) {
+            Some(model) if round == 0 => (model.clone(), 0.0),
+            _ => self.assignment(&script, round, &mut rng)?,
+        };
         let Some((assignment, pools)) = pools_under(&script, assignment, bounds, &mut rng) else { return Ok(None) };
         // NM instances of a seed in all, over its rounds.
         let most = instances.unwrap_or_else(|| instances_for(pools.initial().len()) as u32);

@@ -150,11 +150,6 @@ impl Pattern {
         self.occurrences(script, Numbers::Same).next().is_some()
     }
 
-    /// Whether it would occur in a script if its literals, widths and other indices were others.
-    pub fn is_resembled_in(&self, script: &Script) -> bool {
-        self.occurrences(script, Numbers::Any).next().is_some()
-    }
-
     /// The script with a fresh variable of its sort for each term that the pattern fits, up to its numbers if those are
     /// free; `None` if it fits none.
     pub fn neutralised(&self, script: &Script, numbers: Numbers) -> Option<Neutralised> {
@@ -177,7 +172,7 @@ impl Pattern {
     }
 
     /// The terms of a script that are instances, of a pattern of assertions those of its first part.
-    fn occurrences<'s>(&'s self, script: &'s Script, numbers: Numbers) -> impl Iterator<Item = TermId> + 's {
+    pub(crate) fn occurrences<'s>(&'s self, script: &'s Script, numbers: Numbers) -> impl Iterator<Item = TermId> + 's {
         let asserted = self.asserted.then(|| asserted::occurrences(self, script, numbers));
         let anywhere = (!self.asserted).then(|| self.instances(script, numbers));
         asserted.into_iter().flatten().chain(anywhere.into_iter().flatten())

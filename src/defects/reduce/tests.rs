@@ -9,7 +9,7 @@ use super::property::{Judgement, Property, Rigour};
 use super::strategy::{Freedom, Strategy};
 use super::terms::{Kind, levels};
 use super::*;
-use crate::smt::generator::{Generator, Parameters, StringGenerator};
+use crate::smt::generator::{Parameters, StringGenerator};
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::printer::{PrintOptions, print};

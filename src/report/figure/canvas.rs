@@ -209,7 +209,7 @@ pub struct Canvas {
     pub height: f64,
     /// Where `plotters` draws.
     pub area: DrawingArea<Recorder, Shift>,
-    marks: Rc<RefCell<Vec<Mark>>>,
+    pub(crate) marks: Rc<RefCell<Vec<Mark>>>,
 }
 
 impl std::fmt::Debug for Canvas {

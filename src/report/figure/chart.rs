@@ -18,6 +18,16 @@ const SMALL: f64 = 11.0;
 const LEGEND_LINE: f64 = 18.0;
 const SWATCH: f64 = 26.0;
 
+/// A rectangle of the canvas.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[expect(missing_docs, reason = "the names say it; figure units")]
+pub struct Frame {
+    pub left: f64,
+    pub top: f64,
+    pub right: f64,
+    pub bottom: f64,
+}
+
 /// An axis: what it shows, with its unit, and its range.
 #[derive(Clone, Debug, PartialEq)]
 #[expect(missing_docs, reason = "the names say it")]
@@ -52,12 +62,23 @@ pub struct Entry {
     pub label: String,
 }
 
+/// An area on which `plotters` draws at pairs of values.
+type Plot = DrawingArea<Recorder, Cartesian2d<Scale, Scale>>;
+
+/// The place of a pair of values of a plot on its canvas.
+fn place(canvas: &Canvas, plot: &Plot, values: (f64, f64)) -> Point {
+    let (x, y) = plot.map_coordinate(&values);
+    let (left, top) = canvas.area.get_base_pixel();
+    (f64::from(x - left) / STEPS, f64::from(y - top) / STEPS)
+}
+
 /// A chart that is being drawn.
 pub struct Chart {
     /// Where it stands.
     pub canvas: Canvas,
-    /// Where the data are.
-    plot: DrawingArea<Recorder, Cartesian2d<Scale, Scale>>,
+    /// Where the data are. Changing it does not move the axes.
+    pub frame: Frame,
+    plot: Plot,
     x: Scale,
     y: Scale,
 }
@@ -109,7 +130,9 @@ impl Chart {
             .draw()
             .unwrap_or_default();
         let plot = chart.plotting_area().clone();
-        Chart { canvas, plot, x: x.scale, y: y.scale }
+        let (left, top) = place(&canvas, &plot, (x.scale.low, y.scale.high));
+        let (right, bottom) = place(&canvas, &plot, (x.scale.high, y.scale.low));
+        Chart { canvas, frame: Frame { left, top, right, bottom }, plot, x: x.scale, y: y.scale }
     }
 
     /// What was drawn.
@@ -119,9 +142,7 @@ impl Chart {
 
     /// The place of a pair of values on the chart's canvas.
     pub fn at(&self, values: (f64, f64)) -> Point {
-        let (x, y) = self.plot.map_coordinate(&values);
-        let (left, top) = self.canvas.area.get_base_pixel();
-        (f64::from(x - left) / STEPS, f64::from(y - top) / STEPS)
+        place(&self.canvas, &self.plot, values)
     }
 
     /// Draws a line through pairs of values.
@@ -153,7 +174,7 @@ impl Chart {
         let stroke = Stroke::solid(Ink::Text, 1.2).dashed(Some((5.0, 3.0)));
         self.line(&[(self.x.low, y), (self.x.high, y)], stroke);
         let (left, place) = self.at((self.x.low, y));
-        let is_near_the_top = place - self.at((self.x.low, self.y.high)).1 < 16.0;
+        let is_near_the_top = place - self.frame.top < 16.0;
         let shift = if is_near_the_top { 13.0 } else { -5.0 };
         self.canvas.text((left + 6.0, place + shift), label, SMALL, Align::Start, Ink::Muted);
     }

@@ -2,7 +2,6 @@
 
 use std::sync::OnceLock;
 
-use ab_glyph::{Font, FontRef};
 use plotters::style::{FontDesc, FontFamily, FontStyle, register_font};
 
 use super::canvas::STEPS;
@@ -18,12 +17,6 @@ pub(super) fn letters(size: f64) -> FontDesc<'static> {
     // The font is part of the program, and a test draws with it.
     REGISTERED.get_or_init(|| register_font(NAME, FontStyle::Normal, bytes).is_ok());
     FontDesc::new(FontFamily::Name(NAME), size * STEPS, FontStyle::Normal)
-}
-
-/// Whether the font has all letters of a text. A picture shows a box for any other.
-pub(crate) fn can_draw(text: &str) -> bool {
-    FontRef::try_from_slice(epaint_default_fonts::UBUNTU_LIGHT)
-        .is_ok_and(|font| text.chars().all(|letter| font.glyph_id(letter).0 != 0))
 }
 
 /// The width of the widest letters that a page may show, those of `DejaVu Sans`, over these.

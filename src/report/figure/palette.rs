@@ -75,12 +75,6 @@ impl Ink {
         RGBColor(red, green, blue)
     }
 
-    /// The same as red, green and blue.
-    pub fn light(self) -> [u8; 3] {
-        let RGBColor(red, green, blue) = self.colour();
-        [red, green, blue]
-    }
-
     /// The ink of a colour of the light theme.
     pub fn of((red, green, blue): (u8, u8, u8)) -> Self {
         Ink::all().find(|ink| ink.colour() == RGBColor(red, green, blue)).unwrap_or(Ink::Text)

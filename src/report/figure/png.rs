@@ -1,5 +1,6 @@
 //! Drawing → PNG, by the bitmap backend of `plotters`, in the light theme.
 
+use ab_glyph::{Font, FontRef};
 use plotters::prelude::{BitMapBackend, Color, DrawingBackend, TextStyle};
 use plotters::style::text_anchor::{HPos, Pos, VPos};
 use plotters_backend::{BackendCoord, DrawingErrorKind, FontTransform};
@@ -22,6 +23,33 @@ pub enum PngError {
     /// The encoder failed.
     #[error("the picture cannot be encoded: {0}")]
     Encode(#[from] png::EncodingError),
+}
+
+/// The font of pictures.
+#[derive(Debug)]
+pub struct Letters {
+    pub(crate) font: FontRef<'static>,
+}
+
+impl Letters {
+    /// The built-in font.
+    ///
+    /// # Errors
+    /// [`PngError::Draw`] if it cannot be read.
+    pub fn built_in() -> Result<Self, PngError> {
+        Ok(Letters { font: FontRef::try_from_slice(epaint_default_fonts::UBUNTU_LIGHT)? })
+    }
+
+    /// Whether the font has all letters of a text. A picture shows a box for any other.
+    pub(crate) fn can_draw(&self, text: &str) -> bool {
+        text.chars().all(|letter| self.font.glyph_id(letter).0 != 0)
+    }
+}
+
+impl From<ab_glyph::InvalidFont> for PngError {
+    fn from(_: ab_glyph::InvalidFont) -> Self {
+        PngError::Draw("the font cannot be read".to_owned())
+    }
 }
 
 /// The drawing as a PNG file in the light theme, with two pixels per figure unit.

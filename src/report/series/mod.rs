@@ -9,5 +9,5 @@ mod thinning;
 pub use distribution::{cactus, cdf};
 pub use interval::wilson;
 pub use operators::{OperatorYield, operator_yields};
-pub use steps::{Band, Steps, band};
+pub use steps::{Band, Steps, Steps as Trace, band};
 pub use thinning::{Thinned, thin};

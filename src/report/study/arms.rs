@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use super::run::Run;
 use crate::experiments::{ExperimentFolder, Runs, names as layout};
 use crate::report::error::ReportError;
-use crate::report::figure::letters::can_draw;
+use crate::report::figure::png::Letters;
 use crate::support::storage::{RunDirectory, names, version};
 
 /// The most characters of a label that leave room for the plot beside it.
@@ -124,7 +124,8 @@ impl Study {
         let label = planned(arm);
         let is_shared =
             self.arms.iter().any(|other| other.name != arm.name && (other.name == label || planned(other) == label));
-        let is_legible = (1..=LONGEST_LABEL).contains(&label.chars().count()) && can_draw(label);
+        let is_legible = (1..=LONGEST_LABEL).contains(&label.chars().count())
+            && Letters::built_in().is_ok_and(|font| font.can_draw(label));
         if is_legible && !is_shared { label } else { &arm.name }
     }
 

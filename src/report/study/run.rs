@@ -97,11 +97,6 @@ impl Run {
         self.description.variant.name()
     }
 
-    /// Whether a folder is a run directory in which something was evaluated.
-    pub fn is_at(root: &Path) -> bool {
-        crate::support::storage::RunDirectory::has_run(root)
-    }
-
     /// Reads a run directory. Another process may still work in it.
     ///
     /// # Errors

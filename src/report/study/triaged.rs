@@ -104,13 +104,6 @@ impl Triaged {
             List::Defects(defects) => Triaged { defects, ..Triaged::default() },
         }))
     }
-
-    /// The names of the instances that had their turn.
-    pub fn tried(&self) -> impl Iterator<Item = &str> {
-        let members = self.defects.iter().flat_map(|defect| &defect.members).map(|member| member.name.as_str());
-        let dropped = self.dropped.iter().filter(|dropped| !dropped.reason.starts_with("not tried"));
-        members.chain(dropped.map(|dropped| dropped.instance.as_str()))
-    }
 }
 
 impl Distinct {

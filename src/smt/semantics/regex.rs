@@ -1,7 +1,7 @@
 //! Regular languages: expressions in normal form, and the questions that terms ask about them.
 //!
 //! Values hold a [`Language`], an expression that owns its parts, and [`Languages`] answers questions about it. Within,
-//! a `Regex` is a handle into a pool, `Regexes`, and leaves this folder never; the pool's constructors (`regex/build.rs`) bring expressions into a
+//! a [`Regex`] is a handle into a pool, [`Regexes`], whose constructors (`regex/build.rs`) bring expressions into a
 //! normal form: equal normal forms are equal handles. Membership is decided by Brzozowski's derivatives
 //! (`regex/derivative.rs`), which know complement and intersection as well as union; emptiness and equivalence by
 //! exploring all of them (`regex/language.rs`). The number of derivatives can be astronomic, so every question has a
@@ -29,19 +29,19 @@ mod repetition;
 mod search;
 
 /// A regular language as an expression in normal form. Handles of one pool are equal if and only if their normal forms
-/// are; different normal forms may still be one language, which `Regexes::equivalent` decides.
+/// are; different normal forms may still be one language, which [`Regexes::equivalent`] decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-struct Regex(u32);
+pub struct Regex(u32);
 
 impl Regex {
     /// `re.none`: the empty language.
-    const NONE: Regex = Regex(0);
+    pub const NONE: Regex = Regex(0);
     /// The language of the empty word alone.
-    const EPSILON: Regex = Regex(1);
+    pub const EPSILON: Regex = Regex(1);
     /// `re.allchar`: all words of one character.
-    const ALLCHAR: Regex = Regex(2);
+    pub const ALLCHAR: Regex = Regex(2);
     /// `re.all`: all words.
-    const ALL: Regex = Regex(3);
+    pub const ALL: Regex = Regex(3);
 }
 
 /// A stretch of [`Regexes::operands`].
@@ -98,7 +98,7 @@ struct Facts {
 
 /// A pool of regular languages. Handles are of use only in the pool that made them.
 #[derive(Debug)]
-struct Regexes {
+pub struct Regexes {
     nodes: Vec<(Node, Facts)>,
     operands: Vec<Regex>,
     classes: Vec<Class>,
@@ -120,7 +120,7 @@ impl Default for Regexes {
 
 impl Regexes {
     /// A pool that knows only the constants of [`Regex`].
-    fn new() -> Self {
+    pub fn new() -> Self {
         let mut pool = Self {
             nodes: Vec::new(),
             operands: Vec::new(),

@@ -14,11 +14,6 @@ use arithmetic::{is_linear, is_of_differences};
 
 pub use violation::Violation;
 
-/// The operators beyond the standard, which no two current solvers spell alike. The signature table decides, by
-/// `:beyond-standard`.
-pub const BEYOND_THE_STANDARD: [&str; 6] =
-    ["str.rev", "str.to_lower", "str.to_upper", "str.update", "str.indexof_re", "str.last_indexof"];
-
 /// The operators that Z3's string solver `z3str3` 4.8.10 or CVC4 1.6, the paper's pair, does not accept or does not support in
 /// the logic `QF_S`, as measured. CVC4 1.6 has no `div`, `mod` and `abs` there.
 pub const REJECTED_BY_PAPER_PAIR: [&str; 20] = [

@@ -5,7 +5,7 @@ mod bit_vector;
 pub mod canonical;
 pub mod dialect;
 pub mod expression;
-pub mod fragment;
+pub(crate) mod fragment;
 pub mod lexer;
 pub mod literal;
 pub mod operator_set;

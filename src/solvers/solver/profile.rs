@@ -67,12 +67,6 @@ impl SelfTest {
         self.script_with("(assert (distinct x x))\n")
     }
 
-    /// The satisfiable script, as the first release gave it.
-    pub fn script(self) -> &'static str {
-        static SCRIPTS: [std::sync::OnceLock<String>; 4] = [const { std::sync::OnceLock::new() }; 4];
-        SCRIPTS[self as usize].get_or_init(|| self.satisfiable())
-    }
-
     fn script_with(self, more: &str) -> String {
         let (logic, sort, value) = match self {
             SelfTest::Strings => ("ALL", "String", "\"a\""),
@@ -259,11 +253,6 @@ impl Profile {
     /// The rejected operators that it does not even read.
     pub fn unread(&self) -> impl Iterator<Item = &str> {
         self.rejects.values().flatten().filter(|name| !self.reads.contains(name)).map(String::as_str)
-    }
-
-    /// Whether the operator with this SMT-LIB 2.6 name is among the rejected, whatever its family.
-    pub fn rejects_operator(&self, operator: &str) -> bool {
-        self.rejects.values().flatten().any(|rejected| rejected == operator)
     }
 }
 

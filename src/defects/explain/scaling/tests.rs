@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 
 use super::*;
-use crate::smt::generator::{Generator, Parameters, StringGenerator, grammar};
+use crate::smt::generator::{Parameters, StringGenerator, grammar};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::parser::{ParseOptions, parse};

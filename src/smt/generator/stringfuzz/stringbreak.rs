@@ -43,7 +43,7 @@ impl Stringbreak {
 
 impl Generator for Stringbreak {
     fn generate_into(&self, script: &mut Script, rng: &mut FuzzRng) {
-        self.progenitors.generate_into(script, rng);
+        Generator::generate_into(&self.progenitors, script, rng);
     }
 }
 
@@ -53,15 +53,15 @@ impl Grammar for Stringbreak {
     }
 
     fn assertion(&self, terms: &mut Terms, scope: &Scope, rng: &mut FuzzRng) -> TermId {
-        self.assertions.assertion(terms, scope, rng)
+        Grammar::assertion(&self.assertions, terms, scope, rng)
     }
 
     fn assertion_using(&self, terms: &mut Terms, scope: &Scope, variable: TermId, rng: &mut FuzzRng) -> Option<TermId> {
-        self.assertions.assertion_using(terms, scope, variable, rng)
+        Grammar::assertion_using(&self.assertions, terms, scope, variable, rng)
     }
 
     fn term(&self, terms: &mut Terms, scope: &Scope, sort: Sort, depth: u32, rng: &mut FuzzRng) -> Option<TermId> {
-        self.assertions.term(terms, scope, sort, depth, rng)
+        Grammar::term(&self.assertions, terms, scope, sort, depth, rng)
     }
 
     fn largest_numeral(&self) -> u32 {

@@ -20,8 +20,6 @@ pub struct Formula {
     pub holds: bool,
     /// How deep connectives nest in it.
     pub depth: u32,
-    /// About how many characters it takes when it is written out.
-    length: u64,
 }
 
 /// The pools of one seed under one assignment.
@@ -99,6 +97,7 @@ impl Pools {
     fn construct(&mut self, bounds: Bounds, rng: &mut FuzzRng) {
         let wanted = constructed_for(self.initial.len());
         let mut known: FxHashSet<TermId> = FxHashSet::default();
+        let mut lengths = lengths(&self.script.terms);
         for _ in 0..TRIES * wanted {
             if self.constructed.len() == wanted {
                 return;
@@ -110,17 +109,19 @@ impl Pools {
                     term: self.connectives.conjoined(&mut self.script, one.term, other.term),
                     holds: one.holds && other.holds,
                     depth: 1 + one.depth.max(other.depth),
-                    length: 1 + one.length + other.length,
                 }
             } else {
                 Formula {
                     term: self.connectives.negated(&mut self.script, one.term),
                     holds: !one.holds,
                     depth: 1 + one.depth,
-                    length: 1 + one.length,
                 }
             };
-            if formula.depth <= bounds.depth && formula.length <= MOST_LENGTH && known.insert(formula.term) {
+            let parts = self.script.terms.arguments(formula.term).iter();
+            let length = 1 + parts.map(|part| lengths[part.0 as usize]).sum::<u64>();
+            // The formula is the only term that may be new.
+            lengths.resize(self.script.terms.len(), length);
+            if formula.depth <= bounds.depth && length <= MOST_LENGTH && known.insert(formula.term) {
                 self.constructed.push(formula);
             }
         }
@@ -142,7 +143,7 @@ fn fragments(seed: &Script, most_depth: u32, truth: impl Fn(TermId) -> Option<bo
         let fits = used[index] && terms.sort(term) == Sort::BOOL && typed[index] && terms.is_closed(term);
         let (depth, length) = (depths[index], lengths[index]);
         let holds = (fits && depth <= most_depth && length <= MOST_LENGTH).then(|| truth(term))??;
-        Some(Formula { term, holds, depth, length })
+        Some(Formula { term, holds, depth })
     };
     (0..terms.len()).filter_map(formula).collect()
 }

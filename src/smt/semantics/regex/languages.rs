@@ -1,4 +1,4 @@
-//! Questions about languages. Handles of the pool never leave this folder.
+//! Questions about languages. The handles of its pool stay inside [`Languages`].
 
 use num_bigint::BigInt;
 use rustc_hash::FxHashMap;
