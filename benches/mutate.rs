@@ -3,7 +3,7 @@
 use divan::Bencher;
 use divan::counter::ItemsCount;
 
-use mulstringfuzz::generator::{Generator, Parameters, StringGenerator};
+use mulstringfuzz::generator::{Parameters, StringGenerator};
 use mulstringfuzz::hunt::source::{INSTANCES_A_ROUND, Source, Storm, StormSettings};
 use mulstringfuzz::operator::Context;
 use mulstringfuzz::operator::mutation::{FuzzLiterals, MUTATORS, Mutator, mutate_once};

@@ -3,7 +3,6 @@
 pub(crate) mod bisection;
 pub(crate) mod culprits;
 pub(crate) mod export;
-pub(crate) mod files;
 pub(crate) mod history;
 pub(crate) mod recheck;
 pub(crate) mod suite;

@@ -43,8 +43,6 @@ pub use hunts::{Defect, Grid, HuntConfig, HuntSettings, Hunts, ReducerChoice, Wo
 pub use measures::RunMeasures;
 pub(crate) use overview::{Overview, Standing};
 pub(crate) use plan::{Plan, Task};
-// Only until `report` asks the kind.
-pub(crate) use crate::compat::experiments::plan::Runs;
 pub(crate) use spec::{Scale, Spec};
 pub use state::{Phase, TaskState};
 pub use triage::{TriageSettings, Triaged};

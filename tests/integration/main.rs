@@ -41,6 +41,7 @@ mod library;
 mod lost_stderr;
 mod operator_properties;
 mod overnight_real;
+mod planted_experiment;
 mod reduce_real;
 mod releases;
 mod report;

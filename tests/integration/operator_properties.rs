@@ -2,7 +2,7 @@
 
 use proptest::prelude::*;
 
-use mulstringfuzz::generator::{Generator, Parameters, StringGenerator};
+use mulstringfuzz::generator::{Parameters, StringGenerator};
 use mulstringfuzz::operator::Context;
 use mulstringfuzz::operator::crossover::cross;
 use mulstringfuzz::operator::mutation::{MUTATORS, Mutator, mutate_once};

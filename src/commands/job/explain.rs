@@ -96,14 +96,14 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     let named = args.instrumented.as_ref();
     let observed = Observed { cpu: args.observe_limit, soft: args.observe_soft_limit };
     let scaled = Limits { each: args.limit, all: args.budget };
-    let explainer = Explainer::open(&target, named, (observed, scaled), &profiles, &cache, interrupt)?;
+    let explainer = Explainer::open(&target, named, observed, scaled, &profiles, &cache, interrupt)?;
     let pool = crate::support::threads::thread_pool(args.jobs.get())?;
     let explanation = Explanation {
         where_time_goes: explainer.where_time_goes(&script, relative.as_ref(), interrupt)?,
-        growth: explainer.growth(&script, (&prover, &reference), &pool, interrupt)?,
+        growth: explainer.growth(&script, &prover, &reference, &pool, interrupt)?,
     };
-    let sampling = (&Sampler::default(), args.limit.min(SAMPLED));
-    let location = Location::of(&script, (&target, reference.solver()), sampling, &Meter::default(), interrupt)?;
+    let (sampler, limit) = (Sampler::default(), args.limit.min(SAMPLED));
+    let location = Location::of(&script, &target, reference.solver(), &sampler, limit, &Meter::default(), interrupt)?;
     let explained = Explained { explanation, location };
     if let Some(folder) = &args.out {
         report::write_growth(&explained.explanation.growth, folder)?;

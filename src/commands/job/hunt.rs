@@ -16,7 +16,6 @@ mod watch;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-use super::place::remove_folder;
 use super::solvers::provided;
 use crate::commands::console::Console;
 use crate::defects::hunt::choices::StrategyName;
@@ -30,6 +29,7 @@ use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::{Interrupt, Scratch};
 use crate::solvers::solver::profile::Profiles;
 use crate::solvers::solver::provision::{Cache, known_profiles};
+use crate::support::storage::file::remove_folder;
 use display::Display;
 pub use lists::lists_in_force;
 use models::Models;

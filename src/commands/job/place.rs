@@ -3,7 +3,6 @@
 use std::path::{Path, PathBuf, absolute};
 
 use super::destination::{Destination, OutputError};
-pub(crate) use crate::defects::guard::files::remove_folder;
 
 /// Whether both are the same file or folder, by whatever names; not so if one does not exist.
 pub(crate) fn is_same(one: &Path, other: &Path) -> bool {

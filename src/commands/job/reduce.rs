@@ -222,7 +222,7 @@ impl Workshop<'_> {
             Keep::Script(command) => self.keep_exit_code(command),
             Keep::Slow => {
                 let (target, reference) = (self.find(&args.target)?, self.find(&args.reference)?);
-                let stuck = stuck_query(self.script, (&target, &reference), args.limit(), self.interrupt)?
+                let stuck = stuck_query(self.script, &target, &reference, args.limit(), self.interrupt)?
                     .inspect(|(query, _)| self.name_query(*query));
                 Workshop { script: stuck.as_ref().map_or(self.script, |(_, script)| script), ..*self }
                     .keep_slow(&target, &reference)

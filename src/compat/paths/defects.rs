@@ -13,6 +13,13 @@ pub mod oracle {
     pub use crate::compat::defects::evidence;
     pub use crate::compat::defects::evidence as report;
     pub use crate::defects::oracle::*;
+
+    /// What one solver says about one script.
+    pub mod testimony {
+        pub use crate::defects::oracle::model::questions_only;
+        pub use crate::defects::oracle::testimony::*;
+        pub use crate::defects::oracle::worth::{ModelVerdict, shown_evidence, worth};
+    }
 }
 
 /// What the reports on defects say, and their order.

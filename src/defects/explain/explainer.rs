@@ -49,7 +49,8 @@ impl Explainer {
     pub(crate) fn open(
         target: &Solver,
         named: Option<&SolverSpec>,
-        (observed, scaled): (Observed, Limits),
+        observed: Observed,
+        scaled: Limits,
         profiles: &Profiles,
         cache: &Cache,
         interrupt: &Interrupt,
@@ -99,7 +100,8 @@ impl Explainer {
     pub(crate) fn growth(
         &self,
         script: &Script,
-        (target, reference): (&InstalledProver, &dyn Prover),
+        target: &InstalledProver,
+        reference: &dyn Prover,
         pool: &rayon::ThreadPool,
         interrupt: &Interrupt,
     ) -> Result<Growth, OracleError> {

@@ -46,13 +46,15 @@ impl Location {
     /// Samples the target for `limit` of CPU time, and reads its counters.
     pub(crate) fn of(
         script: &Script,
-        (target, reference): (&Solver, &Solver),
-        (sampler, limit): (&Sampler, Duration),
+        target: &Solver,
+        reference: &Solver,
+        sampler: &Sampler,
+        limit: Duration,
         meter: &Meter,
         interrupt: &Interrupt,
     ) -> Result<Self, OracleError> {
         let text = |solver| text_for(script, solver).unwrap_or_default();
-        let sample = |solver| sampler.sample((solver, &text(solver)), limit, meter, interrupt);
+        let sample = |solver| sampler.sample(solver, &text(solver), limit, meter, interrupt);
         let beside = are_versions(target, reference).then(|| sample(reference)).transpose()?.and_then(Result::ok);
         Ok(Location {
             target: target.label(),

@@ -36,7 +36,8 @@ impl Sampler {
     /// The stacks of a new process of `solver` on a script in its dialect. `Err` inside says why there are none.
     pub(crate) fn sample(
         &self,
-        (solver, text): (&Solver, &str),
+        solver: &Solver,
+        text: &str,
         limit: Duration,
         meter: &Meter,
         interrupt: &Interrupt,

@@ -16,7 +16,7 @@ pub(crate) mod references;
 #[cfg(test)]
 pub(crate) mod scripted;
 pub mod suspicion;
-pub mod testimony;
+pub(crate) mod testimony;
 pub(crate) mod unsat_core;
 pub mod verification;
 pub mod worth;

@@ -166,13 +166,14 @@ impl Confirmation<'_> {
         on_run: &(dyn Fn(&RunRow) + Sync),
         interrupt: &Interrupt,
     ) -> Result<Verdict, OracleError> {
-        self.confirm_with((script, self.settings.search_limit), known, on_run, interrupt)
+        self.confirm_with(script, self.settings.search_limit, known, on_run, interrupt)
     }
 
     /// The same with another limit for the runs of the seed profile.
     pub(crate) fn confirm_with(
         &self,
-        (script, seed_limit): (&Script, Duration),
+        script: &Script,
+        seed_limit: Duration,
         known: &[RunRow],
         on_run: &(dyn Fn(&RunRow) + Sync),
         interrupt: &Interrupt,

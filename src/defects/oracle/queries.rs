@@ -128,7 +128,8 @@ fn states_answer(command: &Command) -> bool {
 /// reference leaves open are dropped, because they say nothing about that one.
 pub(crate) fn stuck_query(
     script: &Script,
-    (target, reference): (&dyn Prover, &dyn Prover),
+    target: &dyn Prover,
+    reference: &dyn Prover,
     limit: Duration,
     interrupt: &Interrupt,
 ) -> Result<Option<(usize, Script)>, OracleError> {

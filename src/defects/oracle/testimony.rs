@@ -6,10 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use super::OracleError;
 use super::model::asking_for_model;
-pub use super::model::questions_only;
 use super::prover::{Form, ModelReply, Prover, Question};
-pub use super::worth::{ModelVerdict, shown_evidence, worth};
-use super::worth::{model_in, verdict};
+use super::worth::{ModelVerdict, model_in, verdict};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;

@@ -222,7 +222,7 @@ impl Session {
                 meter.charge(hot.slow.cpu_seconds + hot.fast.map_or(0.0, |run| run.cpu_seconds));
             }
             let reference = self.references.answering(script, limit, interrupt)?.prover();
-            let growth = explainer.growth(script, (target, reference), pool, interrupt)?;
+            let growth = explainer.growth(script, target, reference, pool, interrupt)?;
             let points = growth.dimensions.iter().flat_map(|along| &along.points);
             points.for_each(|point| meter.charge(point.target.seconds + point.reference.seconds));
             (explained.where_time_goes, explained.growth) = (Some(place), Some(growth));
@@ -289,7 +289,8 @@ impl Examine for Session {
             let is_of_mode = |run: &&RunRow| run.solver != target.name() || run.command.contains(SAFE_MODE) == is_safe;
             let known: Vec<RunRow> = runs.known.iter().filter(is_of_mode).cloned().collect();
             Confirmation { target, reference, verifiers: &verifiers, settings, pool: &self.pool }.confirm_with(
-                (script, seed_limit),
+                script,
+                seed_limit,
                 &known,
                 runs.on_run,
                 interrupt,
@@ -360,9 +361,18 @@ impl Examine for Session {
                 }
             }
             Step::Locate => {
-                let solvers = (self.target.solver(), self.references.first().unwrap_or(self.target.solver()));
-                let sampling = (&self.sampler, self.short_limit().max(SAMPLED));
-                let mut location = Location::of(entry.reported(), solvers, sampling, &work.meter, work.interrupt)?;
+                let target = self.target.solver();
+                let reference = self.references.first().unwrap_or(target);
+                let limit = self.short_limit().max(SAMPLED);
+                let mut location = Location::of(
+                    entry.reported(),
+                    target,
+                    reference,
+                    &self.sampler,
+                    limit,
+                    &work.meter,
+                    work.interrupt,
+                )?;
                 if let Some(signature) = entry.signature().filter(|it| !it.missing_rewrites.is_empty()) {
                     location.rewrites = self.examples(entry.reported(), &signature.missing_rewrites, work)?;
                 }

@@ -6,7 +6,6 @@ use std::path::Path;
 use anyhow::Context;
 use sha2::{Digest, Sha256};
 
-use crate::defects::guard::files::half_of;
 use crate::defects::hunt::chains::Chains;
 use crate::defects::hunt::parameters::MutantParameters;
 use crate::defects::hunt::seeds::Unusable;
@@ -23,6 +22,7 @@ use crate::solvers::solver::fragments::readable_fragment;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::{Interrupt, Scratch};
 use crate::solvers::solver::provision::{Cache, find, known_profiles};
+use crate::support::digest::half_of;
 use crate::support::isolate::isolated;
 use crate::support::storage::RunDirectory;
 

@@ -9,13 +9,13 @@ use anyhow::Context;
 use super::external::Reducer;
 use super::shown::Shown;
 use super::{Hunts, ReducerChoice, ours, rediscovered};
-use crate::defects::guard::files::remove_folder;
 use crate::defects::hunt::outcome::names;
 use crate::defects::reduce::strategy::Strategy;
 use crate::experiments::task::{HuntOrder, TaskRun};
 use crate::experiments::{ExperimentFolder, HuntRun, Task};
 use crate::support::failure::NotWritten;
 use crate::support::storage::RunDirectory;
+use crate::support::storage::file::remove_folder;
 
 /// What makes the instance small after the hunt.
 #[derive(Debug)]

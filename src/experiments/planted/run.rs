@@ -9,7 +9,6 @@ use std::time::{Duration, Instant};
 use anyhow::{bail, ensure};
 
 use super::{PlantSet, Planted, copy, labels, names};
-use crate::defects::guard::files::remove_folder;
 use crate::defects::oracle::OracleError;
 use crate::experiments::task::TaskRun;
 use crate::experiments::{Discovery, Phase};
@@ -18,6 +17,7 @@ use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::{self, Command, Interrupt, Limits};
 use crate::support::duration::format_duration;
 use crate::support::shell::quote;
+use crate::support::storage::file::remove_folder;
 use crate::support::storage::names::DEFECTS;
 use crate::support::storage::{RunDirectory, write_atomically};
 

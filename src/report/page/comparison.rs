@@ -18,7 +18,7 @@ pub(super) fn write(out: &mut String, study: &Study) -> Result<(), ReportError> 
         let tables = match Tables::of(&experiment.folder) {
             Err(ExperimentError::NothingFinished { .. }) => {
                 // A string cannot fail to be written to; so below.
-                let title = escape(&experiment.folder.plan().title);
+                let title = escape(&experiment.folder.plan.title);
                 let _ = writeln!(out, "<p class=\"missing\">{title}: no run is finished, so there are no tables.</p>");
                 continue;
             }

@@ -86,7 +86,7 @@ pub(super) fn html(study: &Study, plots: &Plots, folder: &Path) -> Result<String
 
 fn title(study: &Study) -> String {
     if let [only] = study.experiments.as_slice() {
-        return only.folder.plan().title.clone();
+        return only.folder.plan.title.clone();
     }
     let (target, reference) = study.solvers();
     let (arms, runs) = (study.arms.len(), study.runs().count());

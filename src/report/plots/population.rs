@@ -2,7 +2,6 @@
 //! differ in their population.
 
 use super::{HALF, pooled};
-use crate::experiments::Runs;
 use crate::experiments::statistics::{convergence, mean, median};
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart};
@@ -84,10 +83,7 @@ fn figure(study: &Study, quantity: &Quantity) -> Figure {
 
 /// The experiment's baseline, or the arm with the paper's population, or the first.
 fn baseline(study: &Study) -> Option<&Arm> {
-    let planned = study.experiments.first().and_then(|experiment| match &experiment.folder.plan().runs {
-        Runs::Campaigns(campaigns) => Some(campaigns.baseline.as_str()),
-        Runs::Hunts(_) | Runs::Coverage(_) => None,
-    });
+    let planned = study.experiments.first().and_then(|experiment| experiment.folder.plan.kind.baseline());
     let named = study.arms.iter().find(|arm| Some(arm.name.as_str()) == planned);
     let papers = || study.arms.iter().find(|arm| arm.runs.iter().all(|run| run.description.population == PAPER));
     named.or_else(papers).or(study.arms.first())

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use super::run::Run;
-use crate::experiments::{ExperimentFolder, Runs, names as layout};
+use crate::experiments::{ExperimentFolder, names as layout};
 use crate::report::error::ReportError;
 use crate::report::figure::png::Letters;
 use crate::support::storage::{RunDirectory, names, version};
@@ -74,14 +74,11 @@ impl Study {
         if path.is_file() {
             let text =
                 std::fs::read_to_string(&path).map_err(|source| ReportError::Read { path: path.clone(), source })?;
-            let planned = ExperimentFolder::open(folder)?;
-            let no_plots = |what| Err(ReportError::NoPlots { path: folder.to_owned(), what });
-            match planned.plan().runs {
-                Runs::Campaigns(_) => {}
-                Runs::Hunts(_) => return no_plots("hunts"),
-                Runs::Coverage(_) => return no_plots("coverage"),
+            let planned = ExperimentFolder::read(folder)?;
+            if planned.plan.kind.baseline().is_none() {
+                return Err(ReportError::NoPlots { path: folder.to_owned(), what: planned.plan.kind.name() });
             }
-            let place = |arm: &PathBuf| planned.plan().arms.iter().position(|own| own.name == name(arm));
+            let place = |arm: &PathBuf| planned.plan.arms.iter().position(|own| own.name == name(arm));
             arms.sort_by_key(|arm| place(arm).unwrap_or(usize::MAX));
             self.experiments.push(Experiment { folder: planned, path, text });
         }
@@ -116,7 +113,7 @@ impl Study {
     /// What readers see for an arm: its label in the plan, or its name if a plot could not tell it apart by that.
     pub(crate) fn label<'a>(&'a self, arm: &'a Arm) -> &'a str {
         let planned = |arm: &'a Arm| {
-            let arms = self.experiments.iter().flat_map(|experiment| &experiment.folder.plan().arms);
+            let arms = self.experiments.iter().flat_map(|experiment| &experiment.folder.plan.arms);
             let mut labels = arms.filter(|own| own.name == arm.name).map(|own| own.label().trim());
             // Arms of one name are pooled, even if their experiments label them differently.
             labels.next().filter(|first| labels.all(|label| label == *first)).unwrap_or(&arm.name)

@@ -6,6 +6,7 @@ use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 
 use super::error::RecordError;
+use crate::support::failure::NotWritten;
 
 /// What the name of a file ends in that would have replaced another one.
 pub(crate) const UNFINISHED: &str = ".new";
@@ -128,6 +129,19 @@ impl AppendFile {
         let mut bytes = vec![0; length];
         self.file.read_exact_at(&mut bytes, offset).map_err(RecordError::read(&self.path))?;
         Ok(bytes)
+    }
+}
+
+/// Removes a folder, if it is there.
+///
+/// # Errors
+/// [`NotWritten`].
+pub(crate) fn remove_folder(folder: &Path) -> Result<(), NotWritten> {
+    match std::fs::remove_dir_all(folder) {
+        Err(source) if source.kind() != std::io::ErrorKind::NotFound => {
+            Err(NotWritten { path: folder.to_owned(), source })
+        }
+        _ => Ok(()),
     }
 }
 

@@ -9,12 +9,12 @@ use sha2::{Digest, Sha256};
 
 use crate::commands::job::input::{bytes, depends_on_dialect, is_standard_input};
 use crate::commands::job::instances::scripts_at;
-use crate::defects::guard::files::half_of;
 use crate::defects::hunt::seeds::{Seeds, Unusable};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, detect, parse};
 use crate::smt::smtlib::script::Script;
 use crate::smt::text::{self, Syntax};
+use crate::support::digest::half_of;
 use crate::support::number::counted;
 use crate::support::random::{choose_front, rng_for};
 

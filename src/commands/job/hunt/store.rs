@@ -9,7 +9,6 @@ use anyhow::Context;
 use super::defects::{Defects, Key};
 use super::small::Small;
 use super::watch::Watch;
-use crate::commands::job::place::remove_folder;
 use crate::defects::hunt::choices::Minimise;
 use crate::defects::hunt::likeness::Likeness;
 use crate::defects::hunt::outcome::{Defect, Outcome, names};
@@ -25,6 +24,7 @@ use crate::smt::smtlib::dialect::Dialect;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::failure::NotWritten;
 use crate::support::isolate::isolated;
+use crate::support::storage::file::remove_folder;
 use crate::support::storage::{internal_errors, names as record_names, write_atomically};
 
 /// How often the summary is written, but for when there is a new defect: a hunt that is killed repeats what came after.

@@ -45,7 +45,7 @@ pub(super) fn session(args: &TriageRequest, known: Vec<Pattern>, interrupt: &Int
     if !args.no_explain {
         let observed = Observed { cpu: args.limit, soft: 0 };
         let scaled = Limits { each: session.short_limit(), all: args.limit };
-        match Explainer::open(session.target.solver(), None, (observed, scaled), &profiles, &cache, interrupt) {
+        match Explainer::open(session.target.solver(), None, observed, scaled, &profiles, &cache, interrupt) {
             Err(_) if interrupt.is_set() => {}
             explainer => session.explainer = Some(explainer?),
         }

@@ -55,7 +55,7 @@ impl Session {
         work: &Work<'_>,
     ) -> Result<Result<Script, Dismissal>, OracleError> {
         let whole = &entry.found.script.0;
-        let stuck = stuck_query(whole, (slow.target, slow.reference), slow.settings.limit, work.interrupt)?;
+        let stuck = stuck_query(whole, slow.target, slow.reference, slow.settings.limit, work.interrupt)?;
         if let Some((query, _)) = &stuck {
             work.meter.charge(slow.settings.limit.as_secs_f64());
             note::once(&format!(

@@ -50,8 +50,8 @@ impl Session {
             return Ok(Some(Fact::Narrowed(Box::new(Form { script, signature: entry.signature().cloned() }))));
         }
         let (_, missing_rewrites) = self.missing_rewrites(script.clone(), &|it| looks_slow(&slow, it, work), work)?;
-        let on_target = (self.target.solver(), &as_read(&script, &self.target).text[..]);
-        let stacks = self.sampler.sample(on_target, SAMPLED.min(cores.limit), &work.meter, work.interrupt)?;
+        let (target, text) = (self.target.solver(), as_read(&script, &self.target).text);
+        let stacks = self.sampler.sample(target, &text, SAMPLED.min(cores.limit), &work.meter, work.interrupt)?;
         let signature = Some(self.signature(&script, missing_rewrites, work)?);
         Ok(Some(Fact::Reduced(Box::new(Reduced {
             form: Form { script: Stored(script), signature },
