@@ -145,6 +145,7 @@ impl Local {
                     .env(Choice::VARIABLE, Choice::current().name())
             };
             let attempt = || run(command(), &Limits::wall(f64::INFINITY), interrupt);
+            let was_begun = RunDirectory::is_begun(&folder.run_of(&task));
             let mut run = attempt()?;
             // Most often the machine was short of memory for a moment, and nobody is there to start the run again.
             if run.exit == Exit::Signal(libc::SIGKILL) && !interrupt.is_set() {
@@ -153,8 +154,10 @@ impl Local {
             if run.succeeded() || run.stopped == Some(Stopped::Interrupted) {
                 continue;
             }
-            if RunDirectory::is_in_use(&folder.run_of(&task)) {
-                // Somebody else began in the same moment.
+            let was_overtaken =
+                run.exit == Exit::Code(2) && !was_begun && RunDirectory::is_begun(&folder.run_of(&task));
+            if was_overtaken || RunDirectory::is_in_use(&folder.run_of(&task)) {
+                // Somebody else began in the same moment, and may just be between search and measurement.
                 locked(queue).push_back((index, in_use_since.or_else(|| Some(Instant::now()))));
                 continue;
             }
