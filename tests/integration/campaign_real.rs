@@ -4,31 +4,26 @@ use std::collections::HashSet;
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};
-use std::time::{Duration, Instant};
+use std::time::Duration;
+
+use crate::support::installed::built;
+use crate::support::timing::{ample_for, has_ended, limit_for, option, wait_until};
+
+const DECLARED: &str =
+    "(set-logic QF_S)\n(declare-fun n () Int)\n(declare-fun s () String)\n(declare-fun t () String)\n";
 
 /// A campaign that takes half a minute: short limits, a small population, three generations.
-const SMALL: &[&str] = &[
-    "fuzz",
-    "--variant",
-    "default",
-    "--target",
-    "z3str3",
-    "--reference",
-    "cvc4",
-    "--limit",
-    "400ms",
-    "--observe-limit",
-    "150ms",
-    "--confirm-limit",
-    "400ms",
-    "--pop",
-    "12",
-    "--generations",
-    "3",
-    "--quiet",
-    "--no-triage",
-    "--no-hunt",
-];
+fn small_campaign() -> Command {
+    // An observed run must get past the solver's start.
+    let start = ample_for(&built("z3str3-gcov"), &format!("{DECLARED}(assert (= s t))\n(check-sat)\n"));
+    let observe_limit = start.max(Duration::from_millis(150));
+    let limit = option(observe_limit.max(Duration::from_millis(400)));
+    let mut command = program();
+    command.args(["fuzz", "--variant", "default", "--target", "z3str3", "--reference", "cvc4"]);
+    command.args(["--limit", &limit, "--confirm-limit", &limit, "--observe-limit", &option(observe_limit)]);
+    command.args(["--pop", "12", "--generations", "3", "--quiet", "--no-triage", "--no-hunt"]);
+    command
+}
 
 fn program() -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
@@ -69,7 +64,7 @@ fn reproducible(run: &Path) -> Vec<(String, Vec<u8>)> {
 fn a_campaign_yields_its_record_and_a_replay_reproduces_it() {
     let folder = tempfile::tempdir().expect("a scratch folder");
     let run = folder.path().join("run");
-    succeeds(program().args(SMALL).args(["--seed", "1", "--no-learn", "--out", text(&run)]));
+    succeeds(small_campaign().args(["--seed", "1", "--no-learn", "--out", text(&run)]));
 
     let evaluations = rows(&run.join("evaluations.csv"));
     assert!(evaluations.len() >= 40, "an initial population of 12 and three generations: {}", evaluations.len());
@@ -116,19 +111,17 @@ fn a_campaign_yields_its_record_and_a_replay_reproduces_it() {
 
 /// Waits until `rows` evaluations are recorded.
 fn wait_for_rows(child: &mut std::process::Child, evaluations: &Path, rows: usize) {
-    let started = Instant::now();
-    while fs::read_to_string(evaluations).unwrap_or_default().lines().count() <= rows {
-        assert!(started.elapsed() < Duration::from_secs(300), "evaluations are recorded as they happen");
-        assert!(child.try_wait().expect("a status").is_none(), "the campaign is still under way");
-        std::thread::sleep(Duration::from_millis(50));
-    }
+    wait_until("evaluations that are recorded as they happen", || {
+        assert!(!has_ended(child), "the campaign is still under way");
+        fs::read_to_string(evaluations).unwrap_or_default().lines().count() > rows
+    });
 }
 
 #[test]
 fn an_interrupted_campaign_writes_its_results_and_says_so() {
     let folder = tempfile::tempdir().expect("a scratch folder");
     let run = folder.path().join("run");
-    let mut child = program().args(SMALL).args(["--seed", "3", "--out", text(&run)]).spawn().expect("the program");
+    let mut child = small_campaign().args(["--seed", "3", "--out", text(&run)]).spawn().expect("the program");
     wait_for_rows(&mut child, &run.join("evaluations.csv"), 3);
     let interrupt = Command::new("kill").args(["-INT", &child.id().to_string()]).status().expect("kill");
     assert!(interrupt.success());
@@ -142,7 +135,7 @@ fn a_killed_campaign_resumes_and_loses_no_finished_evaluation() {
     let folder = tempfile::tempdir().expect("a scratch folder");
     let run = folder.path().join("run");
     let mut child =
-        program().args(SMALL).args(["--seed", "2", "--no-confirm", "--out", text(&run)]).spawn().expect("the program");
+        small_campaign().args(["--seed", "2", "--no-confirm", "--out", text(&run)]).spawn().expect("the program");
     let evaluations = run.join("evaluations.csv");
     wait_for_rows(&mut child, &evaluations, 19);
     child.kill().expect("SIGKILL");
@@ -168,17 +161,18 @@ fn what_a_run_confirms_is_reduced_and_explained_after_it() {
     let folder = tempfile::tempdir().expect("a folder");
     let (seeds, run) = (folder.path().join("seeds"), folder.path().join("run"));
     fs::create_dir(&seeds).expect("a folder");
-    let declared = "(set-logic QF_S)\n(declare-fun n () Int)\n(declare-fun s () String)\n(declare-fun t () String)\n";
-    for (name, assertion) in [
+    let [slow, quick] = [
         // The shape of the paper's Fig. 1(d): Z3str3 4.8.10 does not solve it.
-        ("slow", "(assert (> (str.indexof \"kL?]q7mm4x\" t n) (str.to.int s)))\n(assert (> n 3))"),
-        ("quick", "(assert (< (str.to.int t) (str.to.int s)))"),
-    ] {
-        fs::write(seeds.join(format!("{name}.smt2")), format!("{declared}{assertion}\n(check-sat)\n")).expect("a file");
+        "(assert (> (str.indexof \"kL?]q7mm4x\" t n) (str.to.int s)))\n(assert (> n 3))",
+        "(assert (< (str.to.int t) (str.to.int s)))",
+    ]
+    .map(|assertion| format!("{DECLARED}{assertion}\n(check-sat)\n"));
+    let limit = option(limit_for("cvc4", &slow, Duration::from_secs(1)));
+    for (name, script) in [("slow.smt2", slow), ("quick.smt2", quick)] {
+        fs::write(seeds.join(name), script).expect("a file");
     }
-    // The reference has a tenth of the limit, and CVC4 takes 30 ms to start on a slow machine.
-    let solvers = ["fuzz", "--variant", "only-time", "--instrumented", "none", "--limit", "1s"];
-    let size = ["--confirm-limit", "1s", "--pop", "4", "--generations", "1", "--quiet"];
+    let solvers = ["fuzz", "--variant", "only-time", "--instrumented", "none", "--limit", &limit];
+    let size = ["--confirm-limit", &limit, "--pop", "4", "--generations", "1", "--quiet"];
     succeeds(program().args(solvers).args(size).args(["--seeds", text(&seeds), "--out", text(&run)]));
     assert!(summary(&run)["distinct_defects"].as_u64() == Some(1), "{}", summary(&run));
     let list = fs::read_to_string(run.join("triage/triage.md")).expect("the list of defects");
@@ -196,7 +190,7 @@ fn what_a_run_confirms_is_reduced_and_explained_after_it() {
 
     // A triage without a budget has all that the run found out, under the same number.
     let other = folder.path().join("other");
-    let hasty = ["triage", text(&run), "--out", text(&other), "--limit", "1s", "--budget", "0s"];
+    let hasty = ["triage", text(&run), "--out", text(&other), "--limit", &limit, "--budget", "0s"];
     succeeds(program().args(hasty));
     let list = fs::read_to_string(other.join("triage.md")).expect("the list of defects");
     assert!(list.starts_with("# 1 distinct defect in") && list.contains("| 001 |"), "{list}");
@@ -207,12 +201,11 @@ fn a_wrong_answer_that_is_met_on_the_way_is_judged_and_made_small() {
     let folder = tempfile::tempdir().expect("a folder");
     let (seeds, run) = (folder.path().join("seeds"), folder.path().join("run"));
     fs::create_dir(&seeds).expect("a folder");
-    let declared = "(set-logic QF_S)\n(declare-fun n () Int)\n(declare-fun s () String)\n(declare-fun t () String)\n";
     // Z3str3 4.8.10 calls the first satisfiable; nobody is wrong about the second.
     for (name, assertion) in
         [("wrong", "(assert (str.< t t))\n(assert (> n 3))"), ("right", "(assert (= (str.len s) (+ n 1)))")]
     {
-        fs::write(seeds.join(format!("{name}.smt2")), format!("{declared}{assertion}\n(check-sat)\n")).expect("a file");
+        fs::write(seeds.join(format!("{name}.smt2")), format!("{DECLARED}{assertion}\n(check-sat)\n")).expect("a file");
     }
     let solvers = ["fuzz", "--variant", "only-time", "--instrumented", "none", "--limit", "1s", "--no-confirm"];
     let size = ["--pop", "2", "--generations", "0", "--quiet", "--fail-on-defect"];

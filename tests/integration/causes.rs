@@ -3,11 +3,13 @@
 use std::fs;
 use std::path::Path;
 use std::process::Command;
+use std::time::Duration;
 
 use serde_json::Value;
 use tempfile::TempDir;
 
 use crate::support::installed::solver;
+use crate::support::timing::{limit_for, option};
 
 const SPECIFICATION: &str = r#"title = "Two plants"
 plants = [
@@ -16,12 +18,20 @@ plants = [
 ]
 scale.tiny = { solver = "z3@5.4.2", budget = "200ms", arms = ["all-strings"] }
 "#;
-const SOLVERS: &str = "--target planted/all-strings/z3 --reference z3@5.4.2 --limit 1s";
+const SOLVERS: &str = "--target planted/all-strings/z3 --reference z3@5.4.2";
 const FROM_INT: [&str; 2] = [
     r#"(assert (distinct (str.prefixof a (str.from_int 7)) (str.prefixof a "7")))"#,
     r#"(assert (distinct (str.prefixof (str.from_int 17) a) (str.prefixof "17" a)))"#,
 ];
 const TO_INT: &str = r#"(assert (= (str.to_int (str.++ b "a")) 0))"#;
+
+fn script(assertions: &str) -> String {
+    format!("(set-logic QF_S)(declare-const a String)(declare-const b String){assertions}(check-sat)")
+}
+
+fn limit() -> String {
+    option(limit_for("z3@5.4.2", &script(TO_INT), Duration::from_secs(1)))
+}
 
 fn printed(folder: &Path, words: &str) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
@@ -43,8 +53,7 @@ fn planted(scripts: &[&str]) -> TempDir {
     assert!(table.contains("| `all-strings` | 0 | 0 |"), "{table}");
     fs::create_dir(folder.path().join("in")).expect("a folder");
     for (number, assertions) in scripts.iter().enumerate() {
-        let text = format!("(set-logic QF_S)(declare-const a String)(declare-const b String){assertions}(check-sat)");
-        fs::write(folder.path().join(format!("in/{number}.smt2")), text).expect("a file");
+        fs::write(folder.path().join(format!("in/{number}.smt2")), script(assertions)).expect("a file");
     }
     folder
 }
@@ -52,8 +61,9 @@ fn planted(scripts: &[&str]) -> TempDir {
 #[test]
 fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
     let folder = planted(&[FROM_INT[1], &format!("{}{TO_INT}", FROM_INT[0])]);
-    let (at, fuzz) =
-        (folder.path(), format!("fuzz {SOLVERS} --confirm-limit 1s --seeds in --pop 2 --generations 0 --no-hunt"));
+    let (at, limit) = (folder.path(), limit());
+    let fuzz =
+        format!("fuzz {SOLVERS} --limit {limit} --confirm-limit {limit} --seeds in --pop 2 --generations 0 --no-hunt");
     let read = |name: &str| fs::read_to_string(at.join(name)).expect(name);
     printed(at, &format!("{fuzz} --no-confirm --out run"));
     printed(at, "triage run --out run/triage --no-explain --limit 900ms --budget 1ms");
@@ -89,7 +99,8 @@ fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
 #[test]
 fn the_search_aims_at_the_rewrites_that_the_target_has_lost() {
     let folder = planted(&[]);
-    printed(folder.path(), &format!("fuzz {SOLVERS} --pop 4 --generations 2 --no-confirm --no-hunt --out run"));
+    let size = format!("--limit {} --pop 4 --generations 2", limit());
+    printed(folder.path(), &format!("fuzz {SOLVERS} {size} --no-confirm --no-hunt --out run"));
     printed(folder.path(), "fuzz --resume run --generations 4 --no-hunt");
     printed(folder.path(), "fuzz --replay run --out again");
     let [run, again] =
@@ -101,7 +112,8 @@ fn the_search_aims_at_the_rewrites_that_the_target_has_lost() {
 #[test]
 fn a_binary_with_symbols_names_its_loop_and_a_stripped_one_has_counters() {
     let folder = planted(&[TO_INT]);
-    let explain = || json(folder.path(), &format!("explain in/0.smt2 {SOLVERS} --budget 1s"))["stuck"].clone();
+    let explain =
+        || json(folder.path(), &format!("explain in/0.smt2 {SOLVERS} --limit 1s --budget 1s"))["stuck"].clone();
     let stuck = explain();
     assert!(
         stuck["functions"].to_string().contains("smt::") && stuck["functions"][0]["reference_share"].is_number(),

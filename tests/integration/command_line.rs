@@ -462,8 +462,10 @@ fn reduce_says_who_does_not_have_the_property_and_why() {
     fs::write(&profiles, solvers.concat()).expect("a file");
     let script = folder.path().join("s.smt2");
     let refused = |keep: &str, target: &str, reference: &str| {
+        // Only the endless solver uses its limit up.
+        let limit = if target == "spinning" { "300ms" } else { "30s" };
         let (code, stderr) = run(&[
-            &["reduce", text(&script), "--keep", keep, "--limit", "300ms", "--profiles", text(&profiles)][..],
+            &["reduce", text(&script), "--keep", keep, "--limit", limit, "--profiles", text(&profiles)][..],
             &["--target", target, "--reference", reference],
         ]
         .concat());
@@ -477,7 +479,7 @@ fn reduce_says_who_does_not_have_the_property_and_why() {
     );
     assert_one_clear_line(&refused("slow", "rejecting", "ready"), &["rejecting@1.2.3 does not accept", where_it_is]);
     assert_one_clear_line(&refused("slow", "ready", "unsure"), &["unsure@1.2.3 is not quick: unknown", "--reference"]);
-    assert_one_clear_line(&refused("slow", "ready", "ready"), &["ready@1.2.3 is not slow: sat", "0.3 s"]);
+    assert_one_clear_line(&refused("slow", "ready", "ready"), &["ready@1.2.3 is not slow: sat", "30 s"]);
     assert_one_clear_line(&refused("crash", "spinning", "ready"), &["nothing to keep", "--keep slow"]);
     assert_one_clear_line(&refused("result", "rejecting", "ready"), &["does not accept the script", where_it_is]);
 }

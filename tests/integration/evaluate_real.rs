@@ -2,6 +2,7 @@
 
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use mulstringfuzz::cmd::evaluate::{self, EvaluateArgs};
@@ -19,10 +20,11 @@ use mulstringfuzz::solver::answer::Answer;
 use mulstringfuzz::solver::process::Interrupt;
 use mulstringfuzz::trace::{TraceLines, similarity};
 
-use crate::support::installed::{built, map_folder, script, solver};
+use crate::support::installed::{built, map_folder, script, solver, text};
+use crate::support::timing::limit_for;
 
-/// Short, so that the guard on elapsed time (10 s at least) does not strike first on a busy machine.
-const LIMIT: Duration = Duration::from_millis(800);
+static LIMIT: LazyLock<Duration> =
+    LazyLock::new(|| limit_for("cvc4", &text(&script(SLOW), &solver("cvc4")), Duration::from_millis(800)));
 
 /// Z3str3 4.8.10 does not solve this; CVC4 1.6 says `sat` at once. The shape of the paper's Fig. 1(d).
 const SLOW: &str = "(assert (> (str.indexof \"kL?]q7mm4x\" t n) (str.to.int s)))";
@@ -38,8 +40,8 @@ fn instrumented() -> Instrumented {
 
 fn evaluator(instrumented: Option<Instrumented>, fusion: Fusion) -> Evaluator {
     let trace = Some(TraceLines::Raw);
-    let observe = Observe { instrumented, trace, fusion, limit: LIMIT, soft_limit: None, max_trace_lines: None };
-    Evaluator { target: solver("z3str3"), reference: solver("cvc4"), observe, limit: LIMIT, timings: 1, frugal: false }
+    let observe = Observe { instrumented, trace, fusion, limit: *LIMIT, soft_limit: None, max_trace_lines: None };
+    Evaluator { target: solver("z3str3"), reference: solver("cvc4"), observe, limit: *LIMIT, timings: 1, frugal: false }
 }
 
 fn observe(evaluator: &Evaluator, assertions: &str) -> Observation {
@@ -47,7 +49,7 @@ fn observe(evaluator: &Evaluator, assertions: &str) -> Observation {
 }
 
 fn score(target: &Timed, reference: &Timed) -> f64 {
-    runtime::t_score(target, reference, LIMIT)
+    runtime::t_score(target, reference, *LIMIT)
 }
 
 #[test]
@@ -57,7 +59,7 @@ fn a_slow_target_scores_and_its_killed_run_has_a_trace() {
     assert_eq!((&slow.target.answer, &slow.reference.answer), (&Answer::Timeout, &Answer::Sat));
     let score = score(&slow.target, &slow.reference);
     assert!(score > 1.5 * LIMIT.as_secs_f64() && score < 2.0 * LIMIT.as_secs_f64(), "{score}");
-    assert_eq!(candidate(&slow.target, &slow.reference, LIMIT), Some(Failing::Slow));
+    assert_eq!(candidate(&slow.target, &slow.reference, *LIMIT), Some(Failing::Slow));
     let trace = slow.trace.expect("a trace");
     assert!(trace.len() > 1000, "{} lines", trace.len());
     assert!(slow.coverage.is_none());
@@ -65,7 +67,7 @@ fn a_slow_target_scores_and_its_killed_run_has_a_trace() {
 
     let quick = observe(&evaluator, QUICK);
     assert!(quick.target.answer.is_solved() && quick.reference.answer.is_solved());
-    assert_eq!(candidate(&quick.target, &quick.reference, LIMIT), None);
+    assert_eq!(candidate(&quick.target, &quick.reference, *LIMIT), None);
     let other = quick.trace.expect("a trace");
     assert!((similarity(&other, &other) - 1.0).abs() < f64::EPSILON);
     assert!(similarity(&trace, &other) < 0.9);
@@ -75,11 +77,11 @@ fn a_slow_target_scores_and_its_killed_run_has_a_trace() {
 fn a_frugal_evaluator_gives_up_where_the_reference_is_slow_and_loses_no_candidate() {
     let frugal = Evaluator { frugal: true, ..evaluator(None, Fusion::Fused) };
     let slow = observe(&frugal, SLOW);
-    assert_eq!(candidate(&slow.target, &slow.reference, LIMIT), Some(Failing::Slow));
+    assert_eq!(candidate(&slow.target, &slow.reference, *LIMIT), Some(Failing::Slow));
 
     let both_slow = observe(&Evaluator { reference: solver("z3str3"), ..frugal }, SLOW);
     for run in [&both_slow.target, &both_slow.reference] {
-        assert!(run.answer == Answer::Timeout && !runtime::ran_out(run, LIMIT), "{run:?}");
+        assert!(run.answer == Answer::Timeout && !runtime::ran_out(run, *LIMIT), "{run:?}");
     }
     assert!(both_slow.trace.is_none(), "nothing else runs");
 }
@@ -104,7 +106,7 @@ fn an_unsupported_operator_never_counts_as_slow() {
     let observation = observe(&evaluator, &format!("{SLOW}\n(assert (= (str.replace_all s t \"a\") t))"));
     assert!(matches!(observation.target.answer, Answer::Unsupported(_)), "{}", observation.target.answer);
     assert!(!runtime::is_valid(&observation.target));
-    assert_eq!(candidate(&observation.target, &observation.reference, LIMIT), None);
+    assert_eq!(candidate(&observation.target, &observation.reference, *LIMIT), None);
     assert!(observation.trace.is_none(), "nothing else runs");
 }
 
@@ -113,7 +115,7 @@ fn a_reference_that_cannot_read_the_script_is_never_fast() {
     // CVC4 1.6 has no complement of regular languages.
     let observation = observe(&evaluator(None, Fusion::Fused), "(assert (str.in.re s (re.comp (str.to.re t))))");
     assert!(observation.reference.answer.is_refusal(), "{}", observation.reference.answer);
-    let charged = runtime::reference_seconds(&observation.reference, LIMIT);
+    let charged = runtime::reference_seconds(&observation.reference, *LIMIT);
     assert!((charged - LIMIT.as_secs_f64()).abs() < f64::EPSILON);
     assert!(score(&observation.target, &observation.reference) <= LIMIT.as_secs_f64());
 }
@@ -142,9 +144,9 @@ fn exchanging_two_variables_keeps_the_complexity() {
 fn a_defect_is_confirmed_with_a_model_that_holds() {
     let [target, reference, verifier] = ["z3str3", "cvc4", "z3seq"].map(|name| InstalledProver::new(solver(name)));
     let verifiers: [&dyn Prover; 1] = [&verifier];
-    let mut settings = ConfirmSettings::new(LIMIT, LIMIT);
+    let mut settings = ConfirmSettings::new(*LIMIT, *LIMIT);
     settings.seeds = 3;
-    settings.verify_limit = Duration::from_secs(5);
+    settings.verify_limit = Duration::from_mins(1);
     let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("a thread");
     let confirmation =
         Confirmation { target: &target, reference: &reference, verifiers: &verifiers, settings, pool: &pool };
@@ -163,7 +165,7 @@ fn arguments(files: Vec<PathBuf>) -> EvaluateArgs {
         target: "z3str3".parse().expect("a name"),
         reference: "cvc4".parse().expect("a name"),
         instrumented: None,
-        limit: LIMIT,
+        limit: *LIMIT,
         observe_limit: None,
         observe_soft_limit: None,
         gcda: None,

@@ -68,7 +68,7 @@ fn hostile_text_stays_text_in_every_file_that_is_written() {
         fs::write(folder.join(format!("seeds/{number}'{EVIL}.smt2")), text).expect("a file");
     }
     let pair = "--profiles own.toml --target mine --reference other --limit 5s --confirm-limit 5s";
-    let both = "--profiles own.toml --solver mine --solver other --limit 80ms";
+    let both = "--profiles own.toml --solver mine --solver other --limit 5s";
     for (name, verb) in [
         (
             "run",

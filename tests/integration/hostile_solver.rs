@@ -9,7 +9,7 @@ use std::io::Read;
 use std::os::fd::OwnedFd;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use mulstringfuzz::solver::answer::Answer;
 use mulstringfuzz::solver::installed::Solver;
@@ -22,9 +22,7 @@ use crate::support::fixture::compiled_c;
 use crate::support::installed::cache;
 use crate::support::own_process::{passed_in_own_process, running, test_name};
 use crate::support::shell_solver::solver_that;
-
-/// Long enough for any process here to end on a loaded machine: reaching it is a failure.
-const PATIENCE: f64 = 100.0;
+use crate::support::timing::{PATIENCE, wait_until};
 
 /// The hostile solver, copied to a folder of its own, so that its processes are known by their executable.
 struct Hostile {
@@ -138,8 +136,9 @@ fn cgroups_of(process: u32) -> Vec<PathBuf> {
     paths.filter(|path| path.to_string_lossy().contains(&format!("/mulstringfuzz-{process}-"))).collect()
 }
 
+/// Below the two CPU minutes and the ten minutes of sleep after which the hostile solver ends by itself.
 fn patient() -> Limits {
-    Limits { cpu_seconds: PATIENCE, wall_seconds: PATIENCE, ..Limits::cpu(5.0) }
+    Limits { wall_seconds: 500.0, ..Limits::cpu(100.0) }
 }
 
 fn cpu(seconds: f64) -> Limits {
@@ -270,7 +269,7 @@ fn each_limit_holds(run: impl Fn(&str, &Limits) -> Run) {
         assert_eq!((run.stopped, Answer::of(&run)), (stopped, answer), "{mode}: {run:?}");
         // What a run does between two looks, on a busy machine.
         assert!(run.cpu_seconds < limits.cpu_seconds + 5.0, "{mode}: {} s", run.cpu_seconds);
-        assert!(run.wall_seconds < PATIENCE, "{mode}: {} s", run.wall_seconds);
+        assert!(run.wall_seconds < patient().wall_seconds, "{mode}: {} s", run.wall_seconds);
     }
 }
 
@@ -310,7 +309,6 @@ fn death_by_each_signal_is_the_right_verdict() {
     }
     let hostile = Hostile::compiled();
     for signal in 1..=31 {
-        let run = hostile.run_command(hostile.command("dies").arg(signal.to_string()), &wall(1.0));
         let answer = match signal {
             libc::SIGCHLD | libc::SIGCONT | libc::SIGURG | libc::SIGWINCH => Answer::Sat,
             libc::SIGSTOP | libc::SIGTSTP | libc::SIGTTIN | libc::SIGTTOU => Answer::Timeout,
@@ -319,6 +317,8 @@ fn death_by_each_signal_is_the_right_verdict() {
             libc::SIGHUP | libc::SIGINT | libc::SIGKILL | libc::SIGTERM | libc::SIGXCPU => Answer::Killed,
             _ => Answer::Crash(format!("signal {signal}")),
         };
+        let limits = if answer == Answer::Timeout { wall(0.5) } else { patient() };
+        let run = hostile.run_command(hostile.command("dies").arg(signal.to_string()), &limits);
         assert_eq!(Answer::of(&run), answer, "{signal}: {run:?}");
     }
 }
@@ -342,7 +342,7 @@ fn an_answer_after_the_limit_is_none() {
     }
     let hostile = Hostile::compiled();
     let mut command = hostile.command("answers-late");
-    command.graceful = Some((Signal::SIGTERM, Duration::from_mins(1)));
+    command.graceful = Some((Signal::SIGTERM, PATIENCE));
     let run = hostile.run_command(command, &wall(1.0));
     assert_eq!((run.stopped, run.exit, run.stdout_text().as_str()), (Some(Stopped::Wall), Exit::Code(0), "sat\n"));
     assert_eq!(Answer::of(&run), Answer::Timeout);
@@ -436,23 +436,17 @@ fn what_a_killed_process_of_ours_left_is_ended_by_the_next_one() {
     }
     let hostile = Hostile::compiled();
     let mut victim = ourselves("victim", VICTIM, &hostile.program()).spawn().expect("we start");
-    let started = Instant::now();
     // The solver, and the process that has left it: not while its parents still live.
-    while hostile.alive().len() != 2 || {
+    wait_until("the solver", || {
+        let before = hostile.alive();
         std::thread::sleep(Duration::from_millis(200));
-        hostile.alive().len() != 2
-    } {
-        assert!(started.elapsed().as_secs_f64() < PATIENCE, "it never came: {:?}", hostile.alive());
-        std::thread::sleep(Duration::from_millis(10));
-    }
+        before.len() == 2 && hostile.alive() == before
+    });
     victim.kill().expect("kill");
     victim.wait().expect("reap");
     let status = ourselves("next", NEXT, &hostile.program()).status().expect("we start");
     assert!(status.success());
-    while !hostile.alive().is_empty() {
-        assert!(started.elapsed().as_secs_f64() < PATIENCE, "{:?} live on", hostile.alive());
-        std::thread::sleep(Duration::from_millis(10));
-    }
+    wait_until("the end of its processes", || hostile.alive().is_empty());
     assert_eq!(cgroups_of(victim.id()), Vec::<PathBuf>::new());
 }
 
@@ -461,7 +455,7 @@ fn what_a_killed_process_of_ours_left_is_ended_by_the_next_one() {
 fn on_a_terminal() {
     let Some(program) = std::env::var_os(TERMINAL) else { return };
     fs::File::open("/dev/tty").expect("this process has a terminal");
-    let run = run(Command::new(program).arg("reads-the-terminal"), &wall(5.0), &Interrupt::new()).expect("it starts");
+    let run = run(Command::new(program).arg("reads-the-terminal"), &patient(), &Interrupt::new()).expect("it starts");
     assert_eq!((run.stopped, run.stdout_text().as_str()), (None, "unsat\n"));
 }
 
@@ -492,12 +486,9 @@ fn a_matrix_of_a_hostile_solver_has_the_right_verdicts_and_leaves_nothing() {
     let hostile = Hostile::compiled();
     let folder = tempfile::tempdir().expect("a scratch folder");
     let scratch = folder.path().join("tmp");
-    let scripts = folder.path().join("scripts");
-    fs::create_dir(&scratch).and_then(|()| fs::create_dir(&scripts)).expect("folders");
-    let modes = [
-        ("busy", "timeout"),
-        ("closes", "timeout"),
-        ("leaves-busy", "timeout"),
+    fs::create_dir(&scratch).expect("a folder");
+    let endless = [("busy", "timeout"), ("closes", "timeout"), ("leaves-busy", "timeout")];
+    let others = [
         ("prints", "unknown"),
         ("spreads-and-leaves", "unknown"),
         // The wrapper says that what it wraps was killed.
@@ -507,30 +498,35 @@ fn a_matrix_of_a_hostile_solver_has_the_right_verdicts_and_leaves_nothing() {
         ("prints-binary", "unsat"),
         ("locks-its-folder", "sat"),
     ];
-    for (mode, _) in modes {
-        let text = format!("(declare-const x String)\n(assert (= x \"mode-{mode}\"))\n(check-sat)\n");
-        fs::write(scripts.join(format!("{mode}.smt2")), text).expect("a script");
-    }
     // Without `exec`: a wrapper.
     let mode = r#"mode=$(sed -n 's/.*"mode-\([a-z-]*\)".*/\1/p' "$1")"#;
-    // A slow machine would use its second up before it has written the gigabyte that a run may.
+    // Writing the gigabyte that a run may write would take long.
     let does = format!("{mode}\nulimit -f 2048\n{} $mode", hostile.program().display());
     fs::write(folder.path().join("own.toml"), solver_that(folder.path(), "mine", &does)).expect("a file");
-    let output = std::process::Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"))
-        .current_dir(folder.path())
-        // A slow machine needs over a second of CPU time to start more processes than a run may have.
-        .args(["matrix", "--profiles", "own.toml", "--solver", "mine", "--limit", "4s", "--jobs", "2"])
-        .args(["--out", "matrix", "scripts"])
-        .env("TMPDIR", &scratch)
-        .output()
-        .expect("the program starts");
-    let said = String::from_utf8_lossy(&output.stderr).into_owned() + &String::from_utf8_lossy(&output.stdout);
-    assert_eq!(output.status.code(), Some(0), "{said}");
-    let table = fs::read_to_string(folder.path().join("matrix/matrix.csv")).expect("a table");
-    for (mode, verdict) in modes {
-        let is_it = |row: &str| row.starts_with(&format!("{mode},mine@1.2.3,{verdict},"));
-        assert!(table.lines().any(is_it), "{mode}: {verdict} is not what is in {table}");
+    // Starting more processes than a run may have takes many seconds on a loaded machine.
+    for (limit, modes) in [("500ms", &endless[..]), ("100s", &others)] {
+        fs::create_dir(folder.path().join(limit)).expect("a folder");
+        for (mode, _) in modes {
+            let text = format!("(declare-const x String)\n(assert (= x \"mode-{mode}\"))\n(check-sat)\n");
+            fs::write(folder.path().join(format!("{limit}/{mode}.smt2")), text).expect("a script");
+        }
+        let out = folder.path().join(format!("matrix-{limit}"));
+        let output = std::process::Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"))
+            .current_dir(folder.path())
+            .args(["matrix", limit, "--profiles", "own.toml", "--solver", "mine", "--limit", limit, "--jobs", "2"])
+            .arg("--out")
+            .arg(&out)
+            .env("TMPDIR", &scratch)
+            .output()
+            .expect("the program starts");
+        let said = String::from_utf8_lossy(&output.stderr).into_owned() + &String::from_utf8_lossy(&output.stdout);
+        assert_eq!(output.status.code(), Some(0), "{said}");
+        let table = fs::read_to_string(out.join("matrix.csv")).expect("a table");
+        for (mode, verdict) in modes {
+            let is_it = |row: &str| row.starts_with(&format!("{mode},mine@1.2.3,{verdict},"));
+            assert!(table.lines().any(is_it), "{mode}: {verdict} is not what is in {table}");
+        }
+        assert_eq!(hostile.alive(), BTreeSet::new(), "{said}");
+        assert_eq!(fs::read_dir(&scratch).expect("the folder").count(), 0, "{said}");
     }
-    assert_eq!(hostile.alive(), BTreeSet::new(), "{said}");
-    assert_eq!(fs::read_dir(&scratch).expect("the folder").count(), 0, "{said}");
 }

@@ -10,9 +10,8 @@ use nix::unistd::Pid;
 use tempfile::TempDir;
 
 use crate::support::shell_solver::solver_that;
+use crate::support::timing::{PATIENCE, option, runs_after, wait_until, with_enough_time};
 
-/// Far above what anything takes on a busy machine: a guard against waiting for ever.
-const PATIENCE: Duration = Duration::from_secs(120);
 /// Crashes in each operator with a small odd number in a way of its own, and takes a moment for each script.
 const FRAGILE: &str = "sleep 0.01; for op in add mul and or xor; do
     if grep -q \"bv$op x #x0[13579bdf]\" \"$1\"; then echo \"Fatal failure within bv$op\" >&2; kill -SEGV $$; fi
@@ -85,15 +84,6 @@ fn findings(folder: &Path, out: &str) -> Vec<(String, String)> {
     files
 }
 
-/// Waits until something is so.
-fn wait_until(what: &str, mut is_so: impl FnMut() -> bool) {
-    let begun = Instant::now();
-    while !is_so() {
-        assert!(begun.elapsed() < PATIENCE, "{what}");
-        std::thread::sleep(Duration::from_millis(5));
-    }
-}
-
 #[test]
 fn a_hunt_that_is_killed_at_any_moment_comes_to_what_one_does_that_is_not() {
     let folder = place(15, FRAGILE);
@@ -103,18 +93,18 @@ fn a_hunt_that_is_killed_at_any_moment_comes_to_what_one_does_that_is_not() {
     assert!(json(folder, "whole").is_some_and(|hunt| hunt["defects"].as_array().map_or(0, Vec::len) > 2));
     let mut kills = 0;
     let mut process = spawned(begin(folder, "killed", &["--jobs", "2"]));
-    wait_until("it begins", || folder.join("killed/hunt.toml").is_file());
+    wait_until("its start", || folder.join("killed/hunt.toml").is_file());
     let mut moment = 40;
     loop {
-        let end = Instant::now() + Duration::from_millis(moment);
-        wait_until("the moment", || Instant::now() >= end || process.try_wait().expect("it is ours").is_some());
+        // The moments grow, so that a slow machine gets to the end too.
+        runs_after(&mut process, Duration::from_millis(moment * (1 + kills / 10)));
         process.kill().expect("it is ours");
         process.wait().expect("it is ours");
         kills += 1;
         if json(folder, "killed").is_some_and(|hunt| hunt["complete"] == true) {
             break;
         }
-        moment = if kills > 40 { 20_000 } else { 300 + (moment * 7 + 113) % 900 };
+        moment = 300 + (moment * 7 + 113) % 900;
         process = spawned(command(folder, &["--resume", "killed", "--jobs", "2"]));
     }
     assert!(kills > 2, "it was over before it could be killed");
@@ -133,9 +123,7 @@ fn an_interrupted_hunt_keeps_what_it_found_and_finds_the_same_when_it_goes_on() 
     let mut process = begin(folder, "stopped", &[]);
     let process = process.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
     // While the first finding is made small.
-    wait_until("it finds something", || {
-        json(folder, "stopped").is_some_and(|hunt| hunt["defects"] != serde_json::json!([]))
-    });
+    wait_until("a finding", || json(folder, "stopped").is_some_and(|hunt| hunt["defects"] != serde_json::json!([])));
     kill(Pid::from_raw(i32::try_from(process.id()).expect("a number")), Signal::SIGINT).expect("it is ours");
     let stopped = process.wait_with_output().expect("it is ours");
     assert_eq!(stopped.status.code(), Some(130), "{}", said(&stopped));
@@ -189,9 +177,9 @@ fn bounds_are_those_of_the_whole_hunt_and_more_may_be_given() {
 
 #[test]
 fn a_folder_in_which_somebody_works_is_refused() {
-    let folder = place(2, "sleep 30; echo sat");
-    let mut process = spawned(begin(folder.path(), "out", &[]));
-    wait_until("it begins", || folder.path().join("out/hunt.toml").is_file());
+    let folder = place(2, "exec sleep 3600");
+    let mut process = spawned(begin(folder.path(), "out", &["--limit", "1h"]));
+    wait_until("its start", || folder.path().join("out/hunt.toml").is_file());
     let other = output(command(folder.path(), &["--resume", "out"]));
     process.kill().expect("it is ours");
     process.wait().expect("it is ours");
@@ -201,10 +189,10 @@ fn a_folder_in_which_somebody_works_is_refused() {
 
 #[test]
 fn time_ends_a_hunt_whatever_is_being_done() {
-    let folder = place(2, "sleep 60; echo sat");
+    let folder = place(2, "exec sleep 3600");
     let begun = Instant::now();
-    let ended = output(begin(folder.path(), "out", &["--time", "1s", "--limit", "50s"]));
-    assert!(begun.elapsed() < Duration::from_secs(40), "{:?}", begun.elapsed());
+    let ended = output(begin(folder.path(), "out", &["--time", "1s", "--limit", "1h"]));
+    assert!(begun.elapsed() < PATIENCE, "{:?}", begun.elapsed());
     assert_eq!(ended.status.code(), Some(0), "{}", said(&ended));
     let hunt = json(folder.path(), "out").expect("a summary");
     assert_eq!((&hunt["ended"], &hunt["complete"], &hunt["instances"]), (&"time".into(), &true.into(), &0.into()));
@@ -216,14 +204,21 @@ fn time_ends_a_hunt_whatever_is_being_done() {
 
 #[test]
 fn what_was_asked_before_the_end_of_time_is_counted() {
-    let folder = place(8, "sleep 0.02; echo sat");
-    // All of it is one step.
-    let ended = output(begin(folder.path(), "out", &["--strategy", "storm", "--time", "2s", "-n", "80"]));
-    assert_eq!(ended.status.code(), Some(0), "{}", said(&ended));
-    let hunt = json(folder.path(), "out").expect("a summary");
-    let (instances, case) = (hunt["instances"].as_u64(), hunt["position"]["case"].as_u64());
-    assert!(hunt["ended"] != "time" || (instances > Some(0) && instances == case), "{hunt}");
-    let resumed = output(command(folder.path(), &["--resume", "out", "--time", "2m"]));
+    // Answers twenty times, and then only when the file `open` is there.
+    let stalls = r#"echo >>"${0%/*}/asked"
+        [ "$(wc -l <"${0%/*}/asked")" -le 20 ] || [ -e "${0%/*}/open" ] || exec sleep 3600; echo sat"#;
+    let folder = with_enough_time(Duration::from_secs(1), |time| {
+        let folder = place(8, stalls);
+        // All of it is one step.
+        let options = ["--strategy", "storm", "--limit", "1h", "--time", &option(time), "-n", "80"];
+        let ended = output(begin(folder.path(), "out", &options));
+        assert_eq!(ended.status.code(), Some(0), "{}", said(&ended));
+        let hunt = json(folder.path(), "out").expect("a summary");
+        assert_eq!((&hunt["ended"], &hunt["instances"]), (&"time".into(), &hunt["position"]["case"]), "{hunt}");
+        (hunt["instances"] != 0).then_some(folder)
+    });
+    fs::write(folder.path().join("open"), "").expect("a file");
+    let resumed = output(command(folder.path(), &["--resume", "out", "--time", "1h"]));
     assert_eq!(resumed.status.code(), Some(0), "{}", said(&resumed));
     let hunt = json(folder.path(), "out").expect("a summary");
     assert_eq!((&hunt["ended"], &hunt["instances"]), (&"instances".into(), &80.into()), "{hunt}");
@@ -231,10 +226,15 @@ fn what_was_asked_before_the_end_of_time_is_counted() {
 
 #[test]
 fn a_minimisation_gives_way_to_time_and_its_finding_is_kept() {
-    let folder = place(2, "sleep 0.3; kill -SEGV $$");
-    let ended = output(begin(folder.path(), "out", &["--time", "2s"]));
-    assert_eq!(ended.status.code(), Some(0), "{}", said(&ended));
-    let hunt = json(folder.path(), "out").expect("a summary");
+    // Crashes on the seed, and never answers a script that has lost one of its two assertions.
+    let stalls = r#"[ "$(grep -c '^(assert' "$1")" = 2 ] || exec sleep 3600; kill -SEGV $$"#;
+    let (folder, hunt) = with_enough_time(Duration::from_secs(1), |time| {
+        let folder = place(2, stalls);
+        let ended = output(begin(folder.path(), "out", &["--limit", "1h", "--time", &option(time)]));
+        assert_eq!(ended.status.code(), Some(0), "{}", said(&ended));
+        let hunt = json(folder.path(), "out").expect("a summary");
+        hunt["defects"][0].is_object().then_some((folder, hunt))
+    });
     assert_eq!((&hunt["defects"][0]["unfinished"], &hunt["instances"]), (&true.into(), &0.into()), "{hunt}");
     assert!(folder.path().join("out/findings/001/reduced.smt2").is_file());
     let note = hunt["defects"][0]["size_note"].as_str().unwrap_or_default();

@@ -10,7 +10,7 @@ use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
 use mulstringfuzz::random::rng_for;
-use mulstringfuzz::record::{OBSERVATION_LOG, ObservationLog, RunDirectory, names, read_suspects};
+use mulstringfuzz::record::{OBSERVATION_LOG, ObservationLog, RunDirectory, names, read_defects, read_suspects};
 use mulstringfuzz::solver::process::{Following, Interrupt};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
@@ -20,16 +20,15 @@ use tempfile::TempDir;
 
 use crate::support::faults::{Kind, at_change, with_jumping_calendar, with_sleeping_machine};
 use crate::support::shell_solver::{EXPERIMENT, solver_that};
+use crate::support::timing::{PATIENCE, has_ended, runs_after, wait_until};
 
-/// A guard against waiting for ever. The longest wait is for a search of up to a CPU minute, on a share of one core.
-const PATIENCE: Duration = Duration::from_mins(10);
 /// Answers as a solver does to what it is asked besides.
 const READY: &str = "echo sat; if grep -q get-model \"$1\"; then echo '()'; fi";
-/// Endless on some scripts, and wrong on others.
-const FAULTY: &str = "if grep -q 'str.replace_re ' \"$1\"; then while :; do :; done; fi
+/// Out of memory on some scripts, and wrong on others. A timeout would need a limit so short that the reference might miss it.
+const FAULTY: &str = "if grep -q 'str.replace_re ' \"$1\"; then echo 'out of memory'; exit 1; fi
 if grep -q str.prefixof \"$1\"; then echo unsat; exit; fi";
-const SEARCH: &str = "fuzz --profiles own.toml --target mine --reference other --variant no-coverage --limit 50ms \
-                      --confirm-limit 60ms --pop 6 --generations 2 --jobs 1 --seed 3 --quiet";
+const SEARCH: &str = "fuzz --profiles own.toml --target mine --reference other --variant no-coverage --limit 5s \
+                      --confirm-limit 6s --pop 6 --generations 2 --jobs 1 --seed 3 --quiet";
 
 /// A folder in memory, where nobody waits for thousands of writes, with these solvers.
 fn place(mine: &str) -> TempDir {
@@ -128,8 +127,7 @@ fn begun_or_resumed(folder: &Path) -> String {
     if folder.join("run").join(names::CONFIG).exists() {
         "fuzz --resume run --profiles own.toml --jobs 1 --quiet".to_owned()
     } else {
-        // These runs need a candidate, so the reference's three processes must fit into a tenth of the limit on any machine.
-        format!("{} --out run", SEARCH.replace("50ms", "200ms").replace("60ms", "220ms"))
+        format!("{SEARCH} --out run")
     }
 }
 
@@ -137,15 +135,16 @@ fn begun_or_resumed(folder: &Path) -> String {
 #[derive(Default)]
 struct Kept {
     evaluated: BTreeSet<u128>,
-    suspicions: usize,
+    /// The individuals that have a folder.
+    suspicions: BTreeSet<u32>,
 }
 
 impl Kept {
     fn assert_grows(&mut self, root: &Path) {
-        let suspicions = folders(root, names::CANDIDATES) + folders(root, names::DEFECTS);
+        let suspicions = read_defects(root).expect("whole folders").iter().map(|it| it.record.id).collect();
         let now = Kept { evaluated: evaluated(root), suspicions };
         assert!(now.evaluated.is_superset(&self.evaluated), "an evaluation is lost");
-        assert!(now.suspicions >= self.suspicions, "a suspicion is lost");
+        assert!(now.suspicions.is_superset(&self.suspicions), "a suspicion is lost");
         *self = now;
     }
 }
@@ -209,8 +208,8 @@ fn is_killed_in(folder: &Path, phase: Phase, delay: Duration) -> bool {
     let took_lock = || fs::read_to_string(locked.join(names::LOCK)).is_ok_and(|holder| holder.trim() == number);
     // The hunt after a run begins when the triage releases its lock.
     let has_begun = || took_lock() && (phase != Phase::Hunt || !RunDirectory::is_in_use(&locked));
-    wait_until(&format!("{phase:?}"), || has_begun() || child.try_wait().expect("it is ours").is_some());
-    std::thread::sleep(delay);
+    wait_until(&format!("{phase:?}"), || has_begun() || has_ended(&mut child));
+    runs_after(&mut child, delay);
     child.kill().expect("it is ours");
     let ended = child.wait_with_output().expect("it is ours");
     assert!(ended.status.success() || ended.status.signal() == Some(9), "{}", said(&ended));
@@ -394,14 +393,6 @@ fn hearing_hangups(program: impl AsRef<std::ffi::OsStr>) -> Command {
     command
 }
 
-fn wait_until(what: &str, mut is_so: impl FnMut() -> bool) {
-    let begun = Instant::now();
-    while !is_so() {
-        assert!(begun.elapsed() < PATIENCE, "{what}");
-        std::thread::sleep(Duration::from_millis(5));
-    }
-}
-
 /// Runs an experiment of three runs, one after the other, with this program. Returns its exit code and the runs that began.
 fn three_runs(folder: &Path, program: &Path) -> (Option<i32>, usize) {
     fs::write(folder.join("tiny.toml"), EXPERIMENT.replace("repeats = 1", "repeats = 3")).expect("a file");
@@ -440,7 +431,8 @@ fn an_experiment_goes_on_after_its_program_was_removed() {
 fn two_processes_share_the_runs_of_one_experiment() {
     let folder = place("while [ -e \"${0%/*}/closed\" ]; do sleep 0.1; done");
     let folder = folder.path();
-    fs::write(folder.join("tiny.toml"), EXPERIMENT.replace("repeats = 1", "repeats = 3")).expect("a file");
+    fs::write(folder.join("tiny.toml"), EXPERIMENT.replace("repeats = 1", "repeats = 3").replace("1s", "10m"))
+        .expect("a file");
     fs::write(folder.join("closed"), "").expect("a file");
     let run = |repeat: usize| folder.join(format!("out/runs/only/00{repeat}"));
     // The first is held up in its run, so the second must leave that alone and take the next.
@@ -605,8 +597,7 @@ fn hours_in_which_the_machine_sleeps_are_no_timeouts_and_cost_no_budget() {
     // The machine sleeps for an hour in each run of the target.
     let folder = place("echo >>\"${0%/*}/hours\"; sleep 0.03");
     let folder = folder.path();
-    let arguments = SEARCH.replace("50ms", "5s").replace("60ms", "5s");
-    let mut command = program(folder, &format!("{arguments} --budget 30m --out run"));
+    let mut command = program(folder, &format!("{SEARCH} --budget 30m --out run"));
     with_sleeping_machine(&mut command, &folder.join("hours"));
     assert_done(&output(command));
     assert!(fs::read(folder.join("hours")).expect("it slept").len() >= 18);
@@ -638,7 +629,10 @@ fn a_budget_is_of_time_that_passes_whatever_the_calendar_says() {
     assert!(begun.elapsed() > Duration::from_secs(2), "{:?}", begun.elapsed());
     let summary = json(&folder.join("run").join(names::SUMMARY));
     assert_eq!(summary["stop_reason"], "budget", "{summary}");
-    assert!(summary["wall_seconds"].as_f64().is_some_and(|seconds| seconds > 1.0 && seconds < 200.0), "{summary}");
+    assert!(
+        summary["wall_seconds"].as_f64().is_some_and(|seconds| seconds > 1.0 && seconds < PATIENCE.as_secs_f64()),
+        "{summary}"
+    );
     let mut command = program(folder, "status run");
     with_jumping_calendar(&mut command, ten_years);
     assert_done(&output(command));
@@ -646,10 +640,11 @@ fn a_budget_is_of_time_that_passes_whatever_the_calendar_says() {
 
 #[test]
 fn a_folder_in_which_somebody_searches_is_refused_to_all_who_would_change_it() {
-    let folder = place("if grep -qi 'str\\|re\\.' \"$1\"; then sleep 30; fi");
+    let folder =
+        place("if grep -qi 'str\\|re\\.' \"$1\"; then touch \"${0%/*}/asked\"; while :; do sleep 0.1; done; fi");
     let folder = folder.path();
-    let mut child = spawned(program(folder, &format!("{SEARCH} --out run")));
-    wait_until("it begins", || folder.join("run").join(names::CONFIG).exists());
+    let mut child = spawned(program(folder, &format!("{} --out run", SEARCH.replace("5s", "1h").replace("6s", "1h"))));
+    wait_until("its solver", || folder.join("asked").exists());
     for (arguments, words) in [
         ("fuzz --resume run --profiles own.toml".to_owned(), "is in use by process"),
         (format!("{SEARCH} --out run"), "already exists"),
@@ -661,16 +656,17 @@ fn a_folder_in_which_somebody_searches_is_refused_to_all_who_would_change_it() {
     assert_done(&output(program(folder, "status run")));
     child.kill().expect("it is ours");
     child.wait().expect("it is ours");
+    wait_until("the end of its endless solver", || !is_any_process_of(folder));
 }
 
 #[test]
 fn a_folder_in_which_somebody_triages_is_refused_to_a_second_triage() {
-    let folder = place("if grep -q bvadd \"$1\"; then touch \"${0%/*}/asked\"; exec sleep 200; fi");
+    let folder = place("if grep -q bvadd \"$1\"; then touch \"${0%/*}/asked\"; exec sleep 3600; fi");
     let folder = folder.path();
     seeds(folder);
-    let verb = "triage seeds --target mine --reference other --profiles own.toml --limit 5m --out out --no-explain";
+    let verb = "triage seeds --target mine --reference other --profiles own.toml --limit 1h --out out --no-explain";
     let mut child = spawned(program(folder, verb));
-    wait_until("it begins", || folder.join("asked").exists());
+    wait_until("its solver", || folder.join("asked").exists());
     let refused = output(program(folder, verb));
     child.kill().expect("it is ours");
     child.wait().expect("it is ours");

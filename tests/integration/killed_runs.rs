@@ -6,7 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use mulstringfuzz::evaluate::{Fusion, Instrumented, Observe};
+use mulstringfuzz::evaluate::{Fusion, Instrumented, Observe, Observed};
 use mulstringfuzz::solver::process::Interrupt;
 use mulstringfuzz::trace::TraceLines;
 
@@ -42,6 +42,11 @@ fn left_behind() -> Vec<String> {
         .collect()
 }
 
+fn is_complete(seen: &Observed) -> bool {
+    seen.coverage.as_ref().is_some_and(|lines| lines.len() > 10_000)
+        && seen.trace.as_ref().is_some_and(|events| events.len() > 1000)
+}
+
 #[test]
 fn a_run_killed_at_its_limit_always_shows_its_coverage_and_trace_and_leaves_nothing() {
     if passed_in_own_process() {
@@ -49,23 +54,26 @@ fn a_run_killed_at_its_limit_always_shows_its_coverage_and_trace_and_leaves_noth
     }
     let instrumented = Instrumented::open(built("z3str3-gcov"), &map_folder(), &Interrupt::new()).expect("sound");
     let solver = instrumented.solver.clone();
-    let observe = Observe {
+    let mut observe = Observe {
         instrumented: Some(instrumented),
         trace: Some(TraceLines::Raw),
         fusion: Fusion::Fused,
-        limit: Duration::from_millis(150),
+        limit: Duration::from_secs(20),
         soft_limit: None,
         max_trace_lines: None,
     };
     let script = script("(assert (> (str.indexof \"kL?]q7mm4x\" t n) (str.to.int s)))");
+    let run = |observe: &Observe| observe.run(&script, &solver, &Interrupt::new()).expect("the solver runs");
+    // Z3's deterministic limit shows how long this machine needs to get far enough.
+    let mut by_work = (0..8).map(|step| run(&Observe { soft_limit: Some(250 << step), ..observe.clone() }));
+    let needed = by_work.find(is_complete).expect("a run that gets far enough").cpu_seconds;
+    observe.limit = Duration::from_secs_f64(2.5 * needed);
     let (before, held) = (left_behind(), shared_memory());
     let mut complete = 0;
     for _ in 0..RUNS {
-        let seen = observe.run(&script, &solver, &Interrupt::new()).expect("the solver runs");
-        let lines = seen.coverage.map_or(0, |coverage| coverage.len());
-        let events = seen.trace.map_or(0, |trace| trace.len());
-        assert!(seen.cpu_seconds >= 0.15, "it was not killed: {} s", seen.cpu_seconds);
-        complete += usize::from(lines > 10_000 && events > 1000);
+        let seen = run(&observe);
+        assert!(seen.cpu_seconds >= observe.limit.as_secs_f64(), "it was not killed: {} s", seen.cpu_seconds);
+        complete += usize::from(is_complete(&seen));
     }
     assert_eq!(complete, RUNS);
     assert_eq!((left_behind(), shared_memory()), (before, held));

@@ -23,6 +23,7 @@ use mulstringfuzz::solver::provision::{Setup, probe, provide};
 
 use crate::support::installed;
 use crate::support::installed::{cache, solver};
+use crate::support::timing::{PATIENCE, ample_for};
 
 /// Generous: these scripts take hundredths of a second on an idle machine.
 const CPU_SECONDS: f64 = 30.0;
@@ -78,10 +79,10 @@ fn what_is_wrong_is_said_behind_the_answers_before_it_and_ends_the_run() {
 fn options_are_taken_as_the_commands_take_them() {
     let script = "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8))\n(assert (bvult #x01 x))\n(check-sat)\n";
     let taken = [
-        ("bitwuzla", "--rewrite-level=0 --bv-solver prop -s 3 --time-limit 9000"),
-        ("boolector", "--rewrite-level=0 --sat-engine cadical -s 3 --no-var-subst -x --time 9"),
-        ("cvc5@1.4.2", "--simplification=none --bv-solver bitblast --no-bv-eager-eval --seed 3 --tlimit=9000 -i"),
-        ("cvc5@1.1.2", "--simplification=none --bv-solver bitblast --no-bv-to-bool --seed 3 --tlimit=9000 -i"),
+        ("bitwuzla", "--rewrite-level=0 --bv-solver prop -s 3 --time-limit 900000"),
+        ("boolector", "--rewrite-level=0 --sat-engine cadical -s 3 --no-var-subst -x --time 900"),
+        ("cvc5@1.4.2", "--simplification=none --bv-solver bitblast --no-bv-eager-eval --seed 3 --tlimit=900000 -i"),
+        ("cvc5@1.1.2", "--simplification=none --bv-solver bitblast --no-bv-to-bool --seed 3 --tlimit=900000 -i"),
     ];
     for (name, options) in taken {
         let (answer, run) = run(&with_options(name, options), script, RunOptions::default());
@@ -169,10 +170,12 @@ fn a_signal_ends_a_launcher_as_it_ends_a_command() {
     std::fs::write(&file, ENDLESS).expect("room");
     for name in LAUNCHED {
         let solver = solver(name);
+        // The launcher must get past its start.
+        let limit = ample_for(&solver, &solver.profile.self_test.satisfiable()).as_secs_f64().max(0.3);
         for signal in [Signal::SIGTERM, Signal::SIGINT, Signal::SIGSEGV] {
             let mut command = Command::new(&solver.executable).arg(file.path());
-            command.graceful = Some((signal, Duration::from_secs(60)));
-            let run = process::run(command, &Limits::cpu(0.3), &Interrupt::new()).expect("the solver runs");
+            command.graceful = Some((signal, PATIENCE));
+            let run = process::run(command, &Limits::cpu(limit), &Interrupt::new()).expect("the solver runs");
             assert_eq!(run.exit, Exit::Signal(signal as i32), "{name}: {}", run.stderr_text());
         }
     }

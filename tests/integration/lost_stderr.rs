@@ -5,12 +5,9 @@ use std::fs::{self, File};
 use std::io::Read;
 use std::path::Path;
 use std::process::{Child, Command, ExitStatus, Stdio};
-use std::time::{Duration, Instant};
 
 use crate::support::shell_solver::solver_that;
-
-/// Long enough for a few evaluations on a loaded machine: reaching it is a failure.
-const PATIENCE: Duration = Duration::from_secs(100);
+use crate::support::timing::{PATIENCE, runs_after};
 
 /// Answers as a solver does to what it is asked besides.
 const READY: &str = "echo sat; if grep -q get-model \"$1\"; then echo '()'; fi";
@@ -34,17 +31,11 @@ fn fuzz(folder: &Path, target: &str) -> Command {
 
 /// Waits, but not for ever.
 fn end_of(mut child: Child) -> ExitStatus {
-    let started = Instant::now();
-    loop {
-        if let Some(status) = child.try_wait().expect("a child") {
-            return status;
-        }
-        if started.elapsed() > PATIENCE {
-            child.kill().expect("kill");
-            panic!("the run does not end");
-        }
-        std::thread::sleep(Duration::from_millis(20));
+    if runs_after(&mut child, PATIENCE) {
+        child.kill().expect("kill");
+        panic!("the run does not end");
     }
+    child.wait().expect("a child")
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use std::fs;
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use mulstringfuzz::cmd::matrix::{self, MatrixArgs};
@@ -19,16 +20,22 @@ use mulstringfuzz::smtlib::script::Script;
 use mulstringfuzz::solver::answer::Answer;
 use mulstringfuzz::solver::process::Interrupt;
 
-use crate::support::installed::{script, solver};
+use crate::support::installed::{script, solver, text};
+use crate::support::timing::{ample_for, limit_for, option};
 
-/// Short, so that the guard on elapsed time does not strike first on a busy machine.
-const LIMIT: Duration = Duration::from_millis(400);
+/// The reference has a quarter of it.
+static LIMIT: LazyLock<Duration> =
+    LazyLock::new(|| Duration::from_millis(400).max(4 * ample_for(&solver("cvc4"), &for_cvc4(&script(HIDDEN)))));
 
 /// Z3str3 4.8.10 does not solve the third assertion, which stands among others, and in it a term does the harm; CVC4 1.6
 /// says `sat` at once. The shape of the paper's Fig. 1(d).
 const HIDDEN: &str = "(declare-fun u () String)\n(declare-fun v () String)\n\
     (assert (= (str.++ u \"-\" u) \"ab-ab\"))\n(assert (str.in.re v (re.+ (re.range \"a\" \"c\"))))\n\
     (assert (not (or (< n 3) (not (> (str.indexof \"kL?]q7mm4x\" t n) (str.to.int (str.replace s \"x\" \"yz\")))))))";
+
+fn for_cvc4(script: &Script) -> String {
+    text(script, &solver("cvc4"))
+}
 
 fn write(folder: &Path, name: &str, script: &Script) -> PathBuf {
     let path = folder.join(name);
@@ -49,8 +56,8 @@ fn args(file: PathBuf, keep: &str, out: &Path) -> ReduceArgs {
         target: "z3str3".parse().expect("a solver"),
         reference: "cvc4".parse().expect("a solver"),
         trusted: Vec::new(),
-        limit: Some(LIMIT),
-        reference_limit: Some(LIMIT / 4),
+        limit: Some(*LIMIT),
+        reference_limit: Some(*LIMIT / 4),
         confirm_limit: Some(Duration::ZERO),
         seeds: None,
         robust: None,
@@ -90,8 +97,8 @@ fn a_slow_assertion_is_found_among_others_and_made_small() {
     solver("cvc4");
     let folder = tempfile::tempdir().expect("a folder");
     let input = script(HIDDEN);
-    // Z3str3 answers a script on the way in about `LIMIT`, so at that limit the machine would decide the result.
-    let limit = 4 * LIMIT;
+    // Z3str3 answers a script on the way in about 0.35 s, so at `LIMIT` the machine would decide the result.
+    let limit = 4 * *LIMIT;
     let (result, summary) = reduced(&ReduceArgs {
         keep_status: true,
         limit: Some(limit),
@@ -103,7 +110,7 @@ fn a_slow_assertion_is_found_among_others_and_made_small() {
     assert!(summary["spent"]["slow_runs"].as_u64() <= Some(24), "{summary}");
     // Judged again, by the solvers alone, at the limit that was asked for.
     assert_eq!(answer("z3str3", &result, limit), Answer::Timeout);
-    assert_eq!(answer("cvc4", &result, LIMIT), Answer::Sat);
+    assert_eq!(answer("cvc4", &result, *LIMIT), Answer::Sat);
 }
 
 #[test]
@@ -123,7 +130,7 @@ fn of_two_defects_in_one_script_the_other_is_found_without_what_is_known() {
         reduced(&ReduceArgs { known: vec![known], ..args(input, "slow", &folder.path().join("out.smt2")) });
     let operators = result.telling_operators();
     assert!(operators.contains("str.from_int") && !operators.contains("str.substr"), "{operators:?}");
-    assert_eq!(answer("z3str3", &result, LIMIT), Answer::Timeout);
+    assert_eq!(answer("z3str3", &result, *LIMIT), Answer::Timeout);
 }
 
 #[test]
@@ -136,7 +143,7 @@ fn wrong_answers_and_exit_codes_are_kept() {
     let input = write(folder.path(), "in.smt2", &wrong);
     let (result, _) = reduced(&args(input.clone(), "result", &folder.path().join("result.smt2")));
     assert_eq!(result.assertions().count(), 1);
-    assert_eq!((answer("z3str3", &result, LIMIT), answer("cvc4", &result, LIMIT)), (Answer::Sat, Answer::Unsat));
+    assert_eq!((answer("z3str3", &result, *LIMIT), answer("cvc4", &result, *LIMIT)), (Answer::Sat, Answer::Unsat));
     let (result, _) = reduced(&args(input.clone(), "invalid-model", &folder.path().join("model.smt2")));
     assert!(complexity(&result) < complexity(&wrong));
     // Any program: here one that looks for a word.
@@ -174,7 +181,7 @@ fn versions_are_compared_and_findings_become_few_defects() {
     write(&raw, "two.smt2", &slow("zz9:plural", "(assert (not (= s \"abc\")))"));
     write(&raw, "quick.smt2", &script("(assert (< (str.to.int t) (str.to.int s)))"));
     // With less, a slow machine reduces to a script that both solvers answer in 0.7 s.
-    let limit = Duration::from_millis(1500);
+    let limit = limit_for("cvc4", &for_cvc4(&slow("kL?]q7mm4x", "(assert (> n 3))")), Duration::from_millis(1500));
     let out = folder.path().join("triage");
     let args = TriageArgs {
         inputs: vec![raw.clone()],
@@ -249,9 +256,10 @@ fn a_script_with_two_defects_is_peeled_and_shows_both() {
     let number = "(assert (str.in.re (int.to.str n) (re.+ (str.to.re \"a\"))))";
     write(&raw, "substr.smt2", &script(substr));
     write(&raw, "both.smt2", &script(&format!("{substr}\n{number}")));
+    let limit = option(limit_for("cvc4", &for_cvc4(&script(substr)), Duration::from_millis(500)));
     let triage = |out: &Path, known: &[&Path]| -> serde_json::Value {
         let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
-        command.arg("triage").arg(&raw).arg("--out").arg(out).args(["--limit", "500ms", "--confirm-limit", "500ms"]);
+        command.arg("triage").arg(&raw).arg("--out").arg(out).args(["--limit", &limit, "--confirm-limit", &limit]);
         command.args(["--no-explain", "--json"]);
         for known in known {
             command.arg("--known").arg(known);

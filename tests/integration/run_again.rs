@@ -126,14 +126,14 @@ fn the_triage_of_a_run_leaves_out_what_the_run_was_told_is_known() {
 #[test]
 fn what_came_after_the_search_counts_to_the_budget_of_a_run_that_is_resumed() {
     let folder = solvers(&format!("if grep -qi 'str\\|re\\.' \"$1\"; then kill -SEGV $$; fi\n{READY}"));
-    assert_done(&run(folder.path(), "mine", &["--quiet", "--budget", "60s"]));
+    assert_done(&run(folder.path(), "mine", &["--quiet", "--budget", "1h"]));
     let path = folder.path().join("run/summary.json");
     let read =
         || -> serde_json::Value { serde_json::from_str(&fs::read_to_string(&path).expect("a summary")).expect("JSON") };
     let mut before = read();
     assert!(before["afterwards_seconds"].as_f64() > Some(0.0) && before["hunt"] == "hunt", "{before}");
-    // Of the budget and its grace of 30 s this leaves nothing.
-    before["afterwards_seconds"] = 90.into();
+    // Of the budget and its grace of 40 s this leaves nothing.
+    before["afterwards_seconds"] = 3640.into();
     fs::write(&path, before.to_string()).expect("a summary");
     // As if nobody had been asked about one of the suspects yet.
     let hunt = folder.path().join("run/hunt/hunt.json");
@@ -148,7 +148,7 @@ fn what_came_after_the_search_counts_to_the_budget_of_a_run_that_is_resumed() {
     assert!(stderr(&resumed).contains("hunt: skipped, because the budget is used up"), "{}", stderr(&resumed));
     let after = read();
     assert_eq!((&after["wrong_answers"], &after["hunt"]), (&before["wrong_answers"], &before["hunt"]));
-    assert!(after["afterwards_seconds"].as_f64() >= Some(90.0), "{after}");
+    assert!(after["afterwards_seconds"].as_f64() >= Some(3640.0), "{after}");
     // The search that is over is not told of shorter than it was, and does not go on in time that is not its own.
     assert!(after["wall_seconds"].as_f64() >= before["wall_seconds"].as_f64(), "{before} {after}");
     assert_eq!(after["evaluations"], before["evaluations"], "{after}");

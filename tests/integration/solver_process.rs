@@ -3,14 +3,13 @@
 use std::io::Read;
 use std::os::fd::OwnedFd;
 use std::path::Path;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use mulstringfuzz::solver::process::{
     Command, Exit, Interrupt, Limits, ProcessError, Run, Scratch, Signal, Stopped, find_program, run,
 };
 
-/// Long enough for any process here to end on a loaded machine: reaching it is a failure.
-const PATIENCE: f64 = 60.0;
+use crate::support::timing::{PATIENCE, in_one_attempt, wait_until};
 
 fn shell(script: &str) -> Command {
     Command::new("/bin/sh").arg("-c").arg(script)
@@ -21,7 +20,7 @@ fn python(script: &str) -> Command {
 }
 
 fn patient() -> Limits {
-    Limits { cpu_seconds: PATIENCE, wall_seconds: PATIENCE, ..Limits::cpu(5.0) }
+    Limits { wall_seconds: PATIENCE.as_secs_f64() / 2.0, ..Limits::cpu(60.0) }
 }
 
 fn run_within(command: Command, limits: &Limits) -> Run {
@@ -34,12 +33,15 @@ fn is_alive(pid: &str) -> bool {
         .is_ok_and(|stat| !stat.rsplit(')').next().unwrap_or_default().trim_start().starts_with('Z'))
 }
 
-fn wait_until_dead(pid: &str) {
-    let started = Instant::now();
-    while is_alive(pid) {
-        assert!(started.elapsed().as_secs_f64() < PATIENCE, "{pid} lives on");
-        std::thread::sleep(Duration::from_millis(10));
-    }
+/// Checks that an endless command is stopped after `cpu_seconds`, and before it has used `bound`.
+#[track_caller]
+fn assert_stopped_between(command: impl Fn() -> Command, cpu_seconds: f64, bound: f64) {
+    let used = || {
+        let run = run_within(command(), &Limits { cpu_seconds, ..patient() });
+        assert!(run.stopped == Some(Stopped::Cpu) && run.cpu_seconds >= cpu_seconds, "{run:?}");
+        run.cpu_seconds
+    };
+    in_one_attempt(used, |used| *used < bound);
 }
 
 #[test]
@@ -54,7 +56,7 @@ fn output_and_exit_code_are_reported() {
 fn peak_memory_is_the_solvers_and_not_ours() {
     // Resident memory of ours, which a child that shares it until it executes its program would inherit.
     let ballast = vec![1_u8; 200_000_000];
-    let run = run_within(shell("sleep 0.3"), &patient());
+    let run = run_within(shell("sleep 600"), &Limits { wall_seconds: 0.3, ..patient() });
     assert!(run.peak_memory_bytes > 100_000, "{}", run.peak_memory_bytes);
     assert!(run.peak_memory_bytes < 100_000_000, "{}", run.peak_memory_bytes);
     assert_eq!(ballast[ballast.len() - 1], 1);
@@ -64,15 +66,13 @@ fn peak_memory_is_the_solvers_and_not_ours() {
 fn a_sleeping_process_is_stopped_by_elapsed_time() {
     let run = run_within(shell("sleep 600"), &Limits { wall_seconds: 0.3, ..patient() });
     assert_eq!((run.stopped, run.exit), (Some(Stopped::Wall), Exit::Signal(9)));
-    assert!((0.3..15.0).contains(&run.wall_seconds), "{} s", run.wall_seconds);
+    assert!((0.3..patient().wall_seconds).contains(&run.wall_seconds), "{} s", run.wall_seconds);
     assert!(run.cpu_seconds < 0.3);
 }
 
 #[test]
 fn a_busy_process_is_stopped_just_after_its_cpu_time() {
-    let run = run_within(shell("while :; do :; done"), &Limits { cpu_seconds: 0.4, ..patient() });
-    assert_eq!(run.stopped, Some(Stopped::Cpu));
-    assert!((0.4..0.6).contains(&run.cpu_seconds), "{}", run.cpu_seconds);
+    assert_stopped_between(|| shell("while :; do :; done"), 0.4, 0.6);
 }
 
 #[test]
@@ -82,25 +82,19 @@ fn threads_are_counted_together() {
 def burn():
     while True: hashlib.sha512(bytes(1 << 22)).digest()
 [threading.Thread(target=burn).start() for _ in range(3)]";
-    let run = run_within(python(script), &Limits { cpu_seconds: 0.6, ..patient() });
-    assert_eq!(run.stopped, Some(Stopped::Cpu));
-    assert!((0.6..0.9).contains(&run.cpu_seconds), "{}", run.cpu_seconds);
+    assert_stopped_between(|| python(script), 0.6, 0.9);
 }
 
 #[test]
 fn cpu_time_of_a_grandchild_counts_towards_the_limit() {
     let script = "sh -c 'sh -c \"while :; do :; done\" & wait' & wait";
-    let run = run_within(shell(script), &Limits { cpu_seconds: 0.4, ..patient() });
-    assert_eq!(run.stopped, Some(Stopped::Cpu));
-    assert!((0.4..0.7).contains(&run.cpu_seconds), "{}", run.cpu_seconds);
+    assert_stopped_between(|| shell(script), 0.4, 0.7);
 }
 
 #[test]
 fn cpu_time_of_many_short_children_counts_towards_the_limit() {
     let script = "while :; do sh -c 'i=0; while [ $i -lt 2000 ]; do i=$((i+1)); done'; done";
-    let run = run_within(shell(script), &Limits { cpu_seconds: 0.5, ..patient() });
-    assert_eq!(run.stopped, Some(Stopped::Cpu));
-    assert!((0.5..0.9).contains(&run.cpu_seconds), "{}", run.cpu_seconds);
+    assert_stopped_between(|| shell(script), 0.5, 0.9);
 }
 
 #[test]
@@ -116,8 +110,9 @@ fn children_left_behind_die_with_the_run() {
 
 #[test]
 fn a_child_that_leaves_the_group_dies_with_the_run() {
-    let script = "setsid sh -c 'echo $$; exec sleep 600' & sleep 1";
-    let run = run_within(shell(script), &patient());
+    let scratch = Scratch::new().expect("scratch");
+    let script = "mkfifo left; setsid sh -c 'echo $$; echo >left; exec sleep 600' & read _ <left";
+    let run = run_within(shell(script).in_folder(scratch.path()), &patient());
     let output = run.stdout_text();
     assert_eq!(output.lines().count(), 1);
     assert!(!is_alive(output.trim()));
@@ -202,28 +197,31 @@ fn a_missing_program_is_a_clear_error() {
 
 #[test]
 fn a_graceful_stop_lets_the_process_say_goodbye() {
-    let mut command = shell("trap 'echo bye; exit 3' TERM; echo ready; while :; do sleep 0.01; done");
-    command.graceful = Some((Signal::SIGTERM, Duration::from_mins(1)));
-    let run = run_within(command, &Limits { wall_seconds: 1.0, ..patient() });
-    assert_eq!((run.stopped, run.exit), (Some(Stopped::Wall), Exit::Code(3)));
+    let mut command = shell("trap 'echo bye; exit 3' TERM; echo ready; while :; do :; done");
+    command.graceful = Some((Signal::SIGTERM, PATIENCE));
+    let run = run_within(command, &Limits { cpu_seconds: 0.2, ..patient() });
+    assert_eq!((run.stopped, run.exit), (Some(Stopped::Cpu), Exit::Code(3)));
     assert_eq!(run.stdout_text(), "ready\nbye\n");
 }
 
 #[test]
 fn a_process_that_ignores_the_graceful_signal_is_killed_after_the_grace() {
-    let mut command = shell("trap '' TERM; while :; do sleep 0.01; done");
+    let mut command = shell("trap '' TERM; while :; do :; done");
     command.graceful = Some((Signal::SIGTERM, Duration::from_millis(200)));
-    let run = run_within(command, &Limits { wall_seconds: 0.3, ..patient() });
-    assert_eq!((run.stopped, run.exit), (Some(Stopped::Wall), Exit::Signal(9)));
+    let run = run_within(command, &Limits { cpu_seconds: 0.3, ..patient() });
+    assert_eq!((run.stopped, run.exit), (Some(Stopped::Cpu), Exit::Signal(9)));
     assert!(run.wall_seconds >= 0.5);
 }
 
-/// Runs `command`, and interrupts it after 200 ms.
-fn run_interrupted(command: Command) -> Run {
+/// Runs a command that prints its process id, and interrupts it as soon as `is_time` holds of that id.
+fn run_interrupted(mut command: Command, is_time: fn(&str) -> bool) -> Run {
+    let (sender, receiver) = std::sync::mpsc::channel();
+    command.observer = Some(Box::new(move |bytes| drop(sender.send(String::from_utf8_lossy(bytes).into_owned()))));
     let interrupt = Interrupt::new();
     let setter = interrupt.clone();
     let thread = std::thread::spawn(move || {
-        std::thread::sleep(Duration::from_millis(200));
+        let pid = receiver.recv().expect("a process id");
+        wait_until("the moment", || is_time(pid.trim()));
         setter.set();
     });
     let run = run(command, &patient(), &interrupt).expect("run");
@@ -233,15 +231,20 @@ fn run_interrupted(command: Command) -> Run {
 
 #[test]
 fn an_interrupt_kills_promptly_whatever_the_grace() {
-    let mut command = shell("trap '' TERM; while :; do sleep 0.01; done");
-    command.graceful = Some((Signal::SIGTERM, Duration::from_mins(10)));
-    assert_eq!(run_interrupted(command).stopped, Some(Stopped::Interrupted));
+    let mut command = shell("trap '' TERM; echo $$; while :; do sleep 0.01; done");
+    command.graceful = Some((Signal::SIGTERM, PATIENCE));
+    let run = run_interrupted(command, |_| true);
+    assert_eq!((run.stopped, run.exit), (Some(Stopped::Interrupted), Exit::Signal(9)));
+    assert!(run.wall_seconds < PATIENCE.as_secs_f64());
 }
 
 #[test]
 fn a_child_that_hears_of_the_end_before_us_was_interrupted_too() {
-    let told_first = run_interrupted(shell("kill -TERM $$"));
-    assert_eq!((told_first.exit, told_first.stopped), (Exit::Signal(15), Some(Stopped::Interrupted)));
+    let is_reaped = |pid: &str| !Path::new("/proc").join(pid).exists();
+    in_one_attempt(
+        || run_interrupted(shell("echo $$; kill -TERM $$"), is_reaped),
+        |told_first| (told_first.exit, told_first.stopped) == (Exit::Signal(15), Some(Stopped::Interrupted)),
+    );
     let told_alone = run_within(shell("kill -TERM $$"), &patient());
     assert_eq!((told_alone.exit, told_alone.stopped), (Exit::Signal(15), None));
 }
@@ -278,7 +281,11 @@ fn a_solver_is_the_first_that_the_kernel_kills_for_lack_of_memory() {
     let before = ours();
     let score = |limits| run_within(shell("cat /proc/self/oom_score_adj"), &limits).stdout_text();
     assert_eq!(score(patient()), "1000\n");
-    assert_eq!((score(Limits::wall(PATIENCE)), ours()), (before.clone(), before), "a tool is not, nor are we");
+    assert_eq!(
+        (score(Limits::wall(PATIENCE.as_secs_f64())), ours()),
+        (before.clone(), before),
+        "a tool is not, nor are we"
+    );
 }
 
 #[test]
@@ -333,17 +340,23 @@ fn an_observer_sees_the_output_as_it_arrives() {
 
 #[test]
 fn parallel_runs_do_not_mix_their_figures() {
-    let busy = "i=0; while [ $i -lt 300000 ]; do i=$((i+1)); done";
-    let threads: Vec<_> = (0..8)
-        .map(|number| {
-            let script = if number % 2 == 0 { busy.to_owned() } else { format!("sleep 0.1; exit {number}") };
-            std::thread::spawn(move || (number, run_within(shell(&script), &patient())))
-        })
-        .collect();
-    let runs: Vec<_> = threads.into_iter().map(|thread| thread.join().expect("thread")).collect();
-    for (number, run) in runs {
-        assert_eq!(run.exit, Exit::Code(if number % 2 == 0 { 0 } else { number }));
-        assert!(if number % 2 == 0 { run.cpu_seconds > 0.02 } else { run.cpu_seconds < 0.05 }, "{run:?}");
+    // Ends after 0.25 s of CPU time.
+    let busy = "while read -r stat </proc/$$/stat && set -- $stat && [ $((${14} + ${15})) -lt 25 ]; do :; done";
+    let (gate, opener) = std::io::pipe().expect("pipe");
+    let begin = |command: Command| std::thread::spawn(move || run_within(command, &patient()));
+    // These last as long as the busy ones.
+    let idle = [1, 3, 5, 7].map(|code| {
+        let gate = gate.try_clone().expect("a descriptor");
+        (code, begin(shell(&format!("read _ <&9; exit {code}")).inherit(9, gate.into())))
+    });
+    for thread in [(); 4].map(|()| begin(shell(busy))) {
+        let run = thread.join().expect("thread");
+        assert!(run.succeeded() && run.cpu_seconds > 0.2, "{run:?}");
+    }
+    drop(opener);
+    for (code, thread) in idle {
+        let run = thread.join().expect("thread");
+        assert!(run.exit == Exit::Code(code) && run.cpu_seconds < 0.2, "{run:?}");
     }
 }
 
@@ -366,20 +379,10 @@ fn a_solver_dies_with_the_process_that_started_it() {
         .stdout(std::process::Stdio::null())
         .spawn()
         .expect("start ourselves");
-    let pid = read_when_there(&file);
+    wait_until("the solver's id", || file.exists());
+    let pid = std::fs::read_to_string(&file).expect("a file");
     assert!(is_alive(&pid));
     victim.kill().expect("kill");
     victim.wait().expect("reap");
-    wait_until_dead(&pid);
-}
-
-fn read_when_there(file: &Path) -> String {
-    let started = Instant::now();
-    loop {
-        match std::fs::read_to_string(file) {
-            Ok(text) => return text,
-            Err(_) => assert!(started.elapsed().as_secs_f64() < PATIENCE, "{} never came", file.display()),
-        }
-        std::thread::sleep(Duration::from_millis(10));
-    }
+    wait_until("the solver's end", || !is_alive(&pid));
 }

@@ -7,6 +7,7 @@ use mulstringfuzz::solver::profile::Profiles;
 use mulstringfuzz::solver::provision::{Cache, ProvisionError, find, self_test};
 
 use crate::support::installed::solver;
+use crate::support::timing::in_one_attempt;
 
 /// Generous: these scripts take hundredths of a second on an idle machine.
 const CPU_SECONDS: f64 = 30.0;
@@ -64,10 +65,12 @@ fn an_unsupported_operator_is_told_from_any_other_unknown() {
 #[test]
 fn a_hard_script_times_out_by_cpu_time_and_a_soft_limit_ends_it_sooner() {
     let target = solver("z3str3");
-    let limits = Limits { wall_seconds: 120.0, ..Limits::cpu(1.0) };
-    let (answer, run) = target.solve(HARD, &limits, &Interrupt::new()).expect("run");
-    assert_eq!((answer, run.stopped), (Answer::Timeout, Some(Stopped::Cpu)));
-    assert!((1.0..1.2).contains(&run.cpu_seconds), "{}", run.cpu_seconds);
+    let used = || {
+        let (answer, run) = target.solve(HARD, &Limits::cpu(1.0), &Interrupt::new()).expect("run");
+        assert_eq!((answer, run.stopped), (Answer::Timeout, Some(Stopped::Cpu)));
+        run.cpu_seconds
+    };
+    in_one_attempt(used, |used| (1.0..1.2).contains(used));
     let options = RunOptions { soft_limit: Some(100_000), seed: Some(3), ..RunOptions::default() };
     let limits = Limits::cpu(CPU_SECONDS);
     let (answer, run) = target.solve_with(HARD, &limits, &Interrupt::new(), options).expect("run");

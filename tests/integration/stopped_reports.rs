@@ -1,4 +1,5 @@
-//! Runs and hunts are stopped at random moments. Each report that they leave must agree with a rerun of the script that it shows.
+//! Runs and hunts are stopped at random moments after their first report. Each report that they leave must agree with a rerun of
+//! the script that it shows.
 
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
@@ -12,12 +13,13 @@ use nix::unistd::Pid;
 
 use crate::support::folder::Folder;
 use crate::support::installed::solver;
+use crate::support::timing::{has_ended, limit_for, option, runs_after, wait_until};
 
 /// How many reports to check, if more than a few.
 const REPORTS: &str = "MULSTRINGFUZZ_TEST_REPORTS";
 const HUNT: &str =
     "hunt --seeds seeds --shuffle --limit 500ms --solver z3str3 --solver cvc4 --solver z3@5.5.0 --strategy";
-const RUN: &str = "fuzz --target z3str3 --reference cvc4 --instrumented none --limit 500ms --confirm-limit 500ms --seeds slow --pop 2 --no-hunt";
+const RUN: &str = "fuzz --target z3str3 --reference cvc4 --instrumented none --seeds slow --pop 2 --no-hunt";
 const SLOW: &str =
     r#"(declare-const a String)(declare-const b String)(assert (distinct "" (str.replace "" b a)))(check-sat)"#;
 /// These solvers get each of them wrong.
@@ -88,13 +90,14 @@ fn reports_of_stopped_runs_and_hunts_agree_with_a_rerun() {
         );
     }
     folder.write("slow/a.smt2", SLOW);
+    let limit = option(limit_for("cvc4", &format!("(set-logic QF_S){SLOW}"), Duration::from_millis(500)));
     let mut has_defect = false;
     let (wanted, mut checked) = (std::env::var(REPORTS).map_or(10, |it| it.parse().expect("a number")), 0);
     for round in 0..10 * wanted {
         let (command, longest) = match round % 5 {
-            2 => (RUN.to_owned(), 20_000),
-            4 => (format!("{HUNT} storm"), 4000),
-            _ => (format!("{HUNT} none"), 4000),
+            2 => (format!("{RUN} --limit {limit} --confirm-limit {limit}"), 5000),
+            4 => (format!("{HUNT} storm"), 2000),
+            _ => (format!("{HUNT} none"), 2000),
         };
         let mut child = folder
             .command(&format!("{command} --jobs 1 --seed {round} --out {round}"))
@@ -102,11 +105,14 @@ fn reports_of_stopped_runs_and_hunts_agree_with_a_rerun() {
             .stderr(Stdio::null())
             .spawn()
             .expect("it starts");
-        std::thread::sleep(Duration::from_millis(between(&mut rng_for(0, round, 0), longest / 8, longest).into()));
-        kill(Pid::from_raw(child.id().cast_signed()), if round % 4 == 3 { Signal::SIGKILL } else { Signal::SIGINT })
-            .expect("our child");
+        let out = folder.path(&round.to_string());
+        wait_until("the first report", || !reports(&out).is_empty() || has_ended(&mut child));
+        if runs_after(&mut child, Duration::from_millis(between(&mut rng_for(0, round, 0), 0, longest).into())) {
+            let signal = if round % 4 == 3 { Signal::SIGKILL } else { Signal::SIGINT };
+            kill(Pid::from_raw(child.id().cast_signed()), signal).expect("our child");
+        }
         child.wait().expect("it ends");
-        for report in reports(&folder.path(&round.to_string())) {
+        for report in reports(&out) {
             check(&folder, &report);
             println!("{} agrees", report.display());
             checked += 1;

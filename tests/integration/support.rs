@@ -11,3 +11,4 @@ pub(crate) mod installed;
 pub(crate) mod own_process;
 pub(crate) mod scripted;
 pub(crate) mod shell_solver;
+pub(crate) mod timing;

@@ -1,6 +1,10 @@
 //! Users' scripts on real solvers: several queries or none, options, tactics, definitions and old spellings.
 
+use std::time::Duration;
+
 use crate::support::folder::{Folder, has};
+use crate::support::installed::solver;
+use crate::support::timing::{ample_for, option};
 
 const SOLVERS: [&str; 2] = ["z3@5.5.0", "cvc5@1.4.2"];
 const BOTH: &str = "--solver z3@5.5.0 --solver cvc5@1.4.2 --limit 2s";
@@ -8,7 +12,8 @@ const BOTH: &str = "--solver z3@5.5.0 --solver cvc5@1.4.2 --limit 2s";
 const WRONG_TACTIC: &str = "(set-logic ALL)(declare-const r Int)(assert (>= r 1))(assert (exists ((m Int)) (= r (mod m (- 3)))))(check-sat-using qe)";
 /// Slow for Z3 5.5.0, and quick for 5.4.2.
 const SLOW: &str = r#"(str.contains (str.from_int (str.len a)) "0")"#;
-const KEEP_SLOW: &str = "reduce a.smt2 --keep slow --target z3@5.5.0 --reference z3@5.4.2 --limit 1s --confirm-limit 0s --max-tests 12 -o b.smt2";
+const KEEP_SLOW: &str =
+    "reduce a.smt2 --keep slow --target z3@5.5.0 --reference z3@5.4.2 --confirm-limit 0s --max-tests 12 -o b.smt2";
 
 #[test]
 fn an_earlier_unknown_counts_and_names_its_query() {
@@ -89,7 +94,9 @@ fn a_reduction_keeps_its_result_although_the_input_has_definitions_and_other_que
         (define-fun all () Bool (and other {SLOW}))(check-sat)(assert all)(check-sat)(check-sat)"
     );
     let folder = Folder::new(&script, &["z3@5.5.0", "z3@5.4.2"]);
-    has(&folder.run(KEEP_SLOW), &["keeping query 2 of 3"]);
+    // The reference gets half of the limit if it needs it.
+    let limit = Duration::from_secs(1).max(2 * ample_for(&solver("z3@5.4.2"), &script));
+    has(&folder.run(&format!("{KEEP_SLOW} --limit {}", option(limit))), &["keeping query 2 of 3"]);
     assert!(!folder.read("b.smt2").contains("define-fun"));
 }
 
@@ -97,7 +104,8 @@ fn a_reduction_keeps_its_result_although_the_input_has_definitions_and_other_que
 fn a_good_version_must_answer_the_input_and_the_result() {
     let folder = Folder::new(&format!("(declare-const a String)(assert {SLOW})(assert false)(check-sat)"), &SOLVERS);
     let keep = "reduce a.smt2 --keep 'script:grep -q \"str.contains (str.from_int (str.len a)) .0.)\"' -o b.smt2";
-    folder.run(&format!("{keep} --good z3@5.5.0 --good-limit 500ms"));
+    let limit = Duration::from_millis(500).max(ample_for(&solver("z3@5.5.0"), &folder.read("a.smt2")));
+    folder.run(&format!("{keep} --good z3@5.5.0 --good-limit {}", option(limit)));
     has(&folder.read("b.smt2"), &["(assert false)"]);
     folder.run(keep);
     assert!(!folder.read("b.smt2").contains("false"));

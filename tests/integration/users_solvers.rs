@@ -1,15 +1,23 @@
 //! Solvers run as their own commands do, and reports say of them only what is true.
 
+use std::time::Duration;
+
 use mulstringfuzz::solver::answer::Answer;
 use mulstringfuzz::solver::answer::crash::is_same_crash;
 use mulstringfuzz::solver::process::{Interrupt, Limits, Run};
 
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
+use crate::support::timing::{limit_for, option};
 
 const SLOW_FOR_CVC5: &str =
     "(set-logic ALL)(declare-const a Int)(assert (str.in_re (str.from_int a) (re.+ (str.to_re \"a\"))))(check-sat)";
-const TRIAGE: &str = "triage a.smt2 --limit 1s --confirm-limit 1s --budget 8s --no-explain --out t";
+
+/// A triage of `a.smt2` whose budget is so many times its limit.
+fn triage(limit: Duration, runs: u32) -> String {
+    let [limit, budget] = [limit, runs * limit].map(option);
+    format!("triage a.smt2 --limit {limit} --confirm-limit {limit} --budget {budget} --no-explain --out t")
+}
 
 fn solved(name: &str, text: &str) -> (Answer, Run) {
     solver(name).solve(text, &Limits::cpu(20.0), &Interrupt::new()).expect("it runs")
@@ -51,7 +59,8 @@ fn failed_assertions_of_z3_differ_by_file_and_line() {
 #[test]
 fn cvc5_is_confirmed_in_safe_mode_without_expert_options_or_claims_about_seeds() {
     let folder = Folder::new(SLOW_FOR_CVC5, &["cvc5@1.4.2", "z3@5.5.0"]);
-    folder.run(&format!("{TRIAGE} --target cvc5@1.4.2 --reference z3@5.5.0"));
+    let limit = limit_for("z3@5.5.0", SLOW_FOR_CVC5, Duration::from_secs(1));
+    folder.run(&format!("{} --target cvc5@1.4.2 --reference z3@5.5.0", triage(limit, 8)));
     let issue = folder.read("t/clusters/001/issue.md");
     has(&issue, &["`cvc5 --lang smt2.6 --safe-mode=safe instance.smt2`", "launcher", "Fuzzing-cvc5"]);
     assert!(!issue.contains("seed"), "{issue}");
@@ -65,15 +74,14 @@ fn an_unsat_of_an_older_z3_alone_confirms_a_regression_of_a_users_build() {
     let script = "(declare-const x (_ BitVec 27))(declare-const n (_ BitVec 27))(assert (not (= x (ext_rotate_left (ext_rotate_right x n) n))))(check-sat)";
     let folder = Folder::new(script, &["z3@4.15.0"]);
     folder.link("mine", "z3@4.15.1");
-    // The reference has a tenth of the limit, and takes 0.2 s on a slow machine.
-    let said = folder.run("triage a.smt2 --limit 5s --confirm-limit 5s --budget 20s --no-explain --out t --target ./mine --reference z3@4.15.0");
+    let limit = limit_for("z3@4.15.0", script, Duration::from_secs(1));
+    let said = folder.run(&format!("{} --target ./mine --reference z3@4.15.0", triage(limit, 4)));
     has(&said, &["--solver z3@4.15.0 --solver /"]);
     has(&folder.read("t/issue.md"), &["| 001 | yes |", "regression? Yes. Last working version: 4.15.0", "unverified"]);
     has(&folder.read("t/triage.json"), &["\"answer_verified\": false"]);
-    assert_eq!(
-        folder.json("matrix a.smt2 --solver z3@4.15.0 --solver ./mine --limit 1s")["rows"][0]["regressed"],
-        true
-    );
+    let matrix =
+        folder.json(&format!("matrix a.smt2 --solver z3@4.15.0 --solver ./mine --limit {}", option(limit / 5)));
+    assert_eq!(matrix["rows"][0]["regressed"], true);
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! A replay writes the same bytes from the record alone.
 
 use crate::support::scripted::{Options, assert_same_results, config, read, replay, resume, resume_counting, run};
+use crate::support::timing::{option, with_enough_time};
 use mulstringfuzz::campaign::{CampaignError, StopReason};
 use mulstringfuzz::record::RecordError;
 use std::time::Duration;
@@ -51,13 +52,15 @@ fn runs_without_counts_are_recorded_as_such_earn_no_reward_and_replay() {
 
 #[test]
 fn a_run_that_stopped_within_a_generation_replays_and_resumes() {
-    let folder = tempfile::tempdir().unwrap();
+    let options = Options { pause: Duration::from_millis(8), ..Options::default() };
+    let (folder, report) = with_enough_time(Duration::from_millis(120), |budget| {
+        let folder = tempfile::tempdir().unwrap();
+        let config = config(&format!("population = 12\nbudget = '{}'\ngenerations = 5000", option(budget)));
+        let report = run(&folder.path().join("run"), &config, &options).unwrap();
+        assert_eq!(report.reason, StopReason::Budget);
+        (report.summary.evaluations > 0).then_some((folder, report))
+    });
     let path = |name: &str| folder.path().join(name);
-    let config = config("population = 12\nbudget = '120ms'\ngenerations = 50");
-    let pause = Duration::from_millis(8);
-    let options = Options { pause, ..Options::default() };
-    let report = run(&path("run"), &config, &options).unwrap();
-    assert_eq!(report.reason, StopReason::Budget);
     replay(&path("run"), &path("replay"), &Options { jobs: 1, ..Options::default() }).unwrap();
     assert_same_results(&path("run"), &path("replay"));
     let generations = report.summary.generations;

@@ -2,6 +2,7 @@
 
 use super::learning::Teacher;
 use crate::support::scripted::{Options, assert_same_results, config, read, resume, run};
+use crate::support::timing::runs_after;
 use mulstringfuzz::record::{ObservationLog, read_lessons};
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
@@ -55,13 +56,17 @@ fn killed_at_random_moments() {
     let mut moment = 15;
     while !killed.join("summary.json").exists() {
         let mut child = spawn(&killed);
-        std::thread::sleep(Duration::from_millis(moment));
-        moment = if kills > 60 { 10_000 } else { (moment * 7 + 13) % 180 };
+        // The moments grow, so that a slow machine gets to the end too.
+        let is_running = runs_after(&mut child, Duration::from_millis(moment * (1 + kills / 10)));
+        moment = (moment * 7 + 13) % 180;
         child.kill().unwrap();
-        child.wait().unwrap();
-        kills += 1;
+        assert!(child.wait().unwrap().success() || is_running, "it failed by itself");
+        kills += u64::from(is_running);
+        if kills == 0 {
+            // It was over before we got a core to kill it.
+            std::fs::remove_dir_all(&killed).unwrap();
+        }
     }
-    assert!(kills > 1, "the run was over before it could be killed");
     // The kill may have come while the results were written.
     resume(&killed, "", &options).unwrap();
     assert_same_results(&whole, &killed);

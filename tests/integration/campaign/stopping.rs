@@ -1,6 +1,7 @@
 //! Why a run stops, and what it leaves.
 
 use crate::support::scripted::{Fault, Options, assert_same_results, config, read, replay, resume, run};
+use crate::support::timing::{option, wait_until, with_enough_time};
 use mulstringfuzz::campaign::{Confirm, StopReason};
 use mulstringfuzz::evaluate::individual::Timed;
 use mulstringfuzz::oracle::OracleError;
@@ -14,13 +15,14 @@ use std::time::{Duration, Instant};
 #[test]
 fn a_budget_is_kept_and_results_are_complete() {
     let folder = tempfile::tempdir().unwrap();
-    let root = folder.path().join("run");
-    let pause = Duration::from_millis(20);
-    let started = Instant::now();
-    let report =
-        run(&root, &config("population = 10\nbudget = '400ms'"), &Options { pause, ..Options::default() }).unwrap();
-    assert_eq!(report.reason, StopReason::Budget);
-    assert!(started.elapsed() >= Duration::from_millis(400));
+    let options = Options { pause: Duration::from_millis(20), ..Options::default() };
+    let root = with_enough_time(Duration::from_millis(400), |budget| {
+        let (root, started) = (folder.path().join(option(budget)), Instant::now());
+        let report = run(&root, &config(&format!("population = 10\nbudget = '{}'", option(budget))), &options).unwrap();
+        assert_eq!(report.reason, StopReason::Budget);
+        assert!(started.elapsed() >= budget);
+        (report.summary.evaluations > 0).then_some(root)
+    });
     for name in [
         "config.toml",
         "environment.json",
@@ -102,9 +104,7 @@ fn an_interrupt_leaves_results_and_a_run_to_resume() {
         // The first generation is over when there is a checkpoint; the run has no end of its own.
         let checkpoint = root.join("checkpoint");
         scope.spawn(move || {
-            while !checkpoint.is_file() {
-                std::thread::sleep(Duration::from_millis(1));
-            }
+            wait_until("a checkpoint", || checkpoint.is_file());
             interrupt.set();
         });
         run(&root, &config("population = 8"), &options).unwrap()
