@@ -4,16 +4,15 @@ use std::fs;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
-use std::time::{Duration, Instant};
 
 use mulstringfuzz::experiment::{CoverageRun, Measured};
+use mulstringfuzz::record::RunDirectory;
 use nix::sys::signal::{Signal, killpg};
 use nix::unistd::Pid;
 
 use crate::support::installed::built;
+use crate::support::timing::{has_ended, in_one_attempt, wait_until};
 
-/// Far above what anything takes on a busy machine.
-const PATIENCE: Duration = Duration::from_mins(5);
 /// Seeds that take milliseconds, of theories that share little code.
 const SEEDS: [&str; 6] =
     ["arrays-swap", "bit-vectors-concat", "datatypes-list", "functions-congruence", "let-shared", "propositional"];
@@ -43,14 +42,17 @@ fn succeeded(output: &Output) -> String {
 
 /// Starts the experiment, and kills it and all its children as soon as one seed of this run is done.
 fn kill_in_the_middle(folder: &Path, out: &str, root: &Path) {
-    let mut child = experiment(folder, out).process_group(0).stdout(Stdio::null()).spawn().expect("it starts");
-    let begun = Instant::now();
-    while !root.join("covered.bin").is_file() {
-        assert!(begun.elapsed() < PATIENCE && child.try_wait().expect("our child").is_none(), "it comes so far");
-        std::thread::sleep(Duration::from_millis(2));
-    }
-    killpg(Pid::from_raw(i32::try_from(child.id()).expect("a process number")), Signal::SIGKILL).expect("it runs");
-    child.wait().expect("our child");
+    let attempt = || {
+        fs::remove_dir_all(folder.join(out)).ok();
+        let mut child = experiment(folder, out).process_group(0).stdout(Stdio::null()).spawn().expect("it starts");
+        wait_until("a finished seed", || root.join("covered.bin").is_file() || has_ended(&mut child));
+        // It may have ended already.
+        let _ = killpg(Pid::from_raw(i32::try_from(child.id()).expect("a process number")), Signal::SIGKILL);
+        child.wait().expect("our child");
+        wait_until("the end of the run's process", || !RunDirectory::is_in_use(root));
+        CoverageRun::new(root).checkpoint().expect("a sound checkpoint").expect("it comes so far").0
+    };
+    in_one_attempt(attempt, |progress| progress.done < progress.of);
 }
 
 /// How many branches two measurements may differ by: what a solver's clock and addresses decide takes one more now and then.

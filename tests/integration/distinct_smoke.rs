@@ -4,16 +4,13 @@ use std::fs;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::time::{Duration, Instant};
 
 use mulstringfuzz::experiment::{Discovery, Triaged};
 use nix::sys::signal::{Signal, killpg};
 use nix::unistd::Pid;
 
 use crate::support::installed::solver;
-
-/// Far above what anything takes on a busy machine.
-const PATIENCE: Duration = Duration::from_mins(5);
+use crate::support::timing::{has_ended, wait_until};
 
 /// Runs, or continues, one arm beside the baseline `diverse-learn`.
 fn run_again(folder: &Path, arm: &str) -> Command {
@@ -38,11 +35,8 @@ fn a_killed_triage_goes_on_and_arms_are_compared_by_distinct_defects() {
     let folder = scratch.path();
 
     let mut first = run_again(folder, "random").process_group(0).stdout(Stdio::null()).spawn().expect("it starts");
-    let begun = Instant::now();
     let home = folder.join("runs/distinct-smoke/runs");
-    while !keeps_a_cost(&home) && first.try_wait().expect("our child").is_none() && begun.elapsed() < PATIENCE {
-        std::thread::sleep(Duration::from_millis(50));
-    }
+    wait_until("a step of a triage", || keeps_a_cost(&home) || has_ended(&mut first));
     let group = Pid::from_raw(i32::try_from(first.id()).expect("a process number"));
     // It may have ended in the same moment.
     let _ = killpg(group, Signal::SIGKILL);

@@ -5,7 +5,6 @@ use std::fs::{self, File};
 use std::os::unix::process::CommandExt;
 use std::path::PathBuf;
 use std::process::{Child, ExitStatus};
-use std::time::Duration;
 
 use mulstringfuzz::record::format::ResultRow;
 use mulstringfuzz::record::{RunDirectory, names, read_rows};
@@ -13,9 +12,7 @@ use nix::sys::signal::{Signal, kill, killpg};
 use nix::unistd::Pid;
 
 use crate::support::experiment::{Experiment, RUNS, Recorded, logs, text, until};
-
-/// Far above what anything takes on a busy machine: a guard against waiting for ever.
-const PATIENCE: Duration = Duration::from_secs(300);
+use crate::support::timing::PATIENCE;
 
 /// `experiment run`, under way.
 struct Running<'a> {
@@ -58,7 +55,7 @@ impl<'a> Running<'a> {
 /// Waits until nobody works in any run's folder, and returns what they hold.
 fn at_rest(experiment: &Experiment) -> Vec<(&'static str, Recorded)> {
     let busy = || RUNS.iter().any(|run| RunDirectory::is_in_use(&experiment.run_folder(run)));
-    until("the end of all workers", Duration::from_secs(20), || (!busy()).then_some(()), String::new);
+    until("the end of all workers", PATIENCE, || (!busy()).then_some(()), String::new);
     RUNS.iter().map(|run| (*run, experiment.recorded(run))).collect()
 }
 

@@ -3,7 +3,6 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
-use std::time::Duration;
 
 use mulstringfuzz::record::format::ResultRow;
 use mulstringfuzz::record::{read_population, read_rows};
@@ -12,6 +11,7 @@ use nix::unistd::Pid;
 
 use crate::support::experiment::{SLOW, text, until};
 use crate::support::folder::{Folder, has};
+use crate::support::timing::PATIENCE;
 
 const TINY: &str = r#"
 title = "Tiny"
@@ -74,18 +74,14 @@ fn several_jobs_search_and_then_measure_each_missing_member_once() {
 #[test]
 fn members_are_measured_at_once_and_an_interrupt_records_none_of_them() {
     let folder = finished(TINY);
-    folder.write("out/experiment.toml", folder.read("out/experiment.toml").replace("200ms", "10m"));
+    folder.write("out/experiment.toml", folder.read("out/experiment.toml").replace("200ms", "10h"));
     fs::remove_file(folder.path(RESULTS)).expect("a file");
     for path in read_population(&folder.path(RUN)).expect("a population").into_values() {
         fs::write(path, SLOW).expect("a script");
     }
     let task = folder.command(&format!("{TASK} --jobs 3")).stderr(Stdio::piped()).spawn().expect("it starts");
-    let solvers = until(
-        "three solvers",
-        Duration::from_mins(2),
-        || Some(solvers_of(task.id())).filter(|it| it.len() == 3),
-        String::new,
-    );
+    let solvers =
+        until("three solvers", PATIENCE, || Some(solvers_of(task.id())).filter(|it| it.len() == 3), String::new);
     kill(Pid::from_raw(i32::try_from(task.id()).expect("a process number")), Signal::SIGINT).expect("it runs");
     let output = task.wait_with_output().expect("it ends");
     assert_eq!(output.status.code(), Some(130));
@@ -96,7 +92,7 @@ fn members_are_measured_at_once_and_an_interrupt_records_none_of_them() {
 
 #[test]
 fn a_search_with_a_budget_of_wall_time_gets_one_core() {
-    let folder = finished(&TINY.replace("generations = 1", r#"generations = 1, budget = "1m""#));
+    let folder = finished(&TINY.replace("generations = 1", r#"generations = 1, budget = "10h""#));
     fs::remove_dir_all(folder.path(RUN)).expect("a folder");
     has(&folder.ends(2, &format!("{TASK} --jobs 2")), &["wall time", "leave out --jobs"]);
     assert!(!folder.path(RUN).exists());

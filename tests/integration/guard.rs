@@ -1,8 +1,10 @@
 //! `regress`, `bisect`, `export` and the nightly job, on releases of Z3 and on copies with planted causes.
 
 use std::process::Command;
+use std::time::Duration;
 
 use crate::support::folder::{Folder, has};
+use crate::support::timing::{limit_for, option};
 
 const HEAD: &str = "(set-logic QF_S)(declare-const a String)(declare-const b String)";
 /// Z3 5.4.2 answers it, and 5.5.0 does not.
@@ -28,6 +30,12 @@ fn planted() -> Folder {
         folder.write(&format!("in/{count}.smt2"), format!("{HEAD}{witness}(check-sat)"));
     }
     folder
+}
+
+/// A limit at which Z3 5.4.2 is quick on all these assertions.
+fn limit(assertions: &[&str]) -> String {
+    let of = |it| limit_for("z3@5.4.2", &format!("{HEAD}{it}(check-sat)"), Duration::from_secs(1));
+    option(assertions.iter().map(of).max().expect("a script"))
 }
 
 fn git(folder: &Folder, words: &str) -> String {
@@ -71,8 +79,9 @@ fn regress_judges_every_answer_and_has_the_exit_codes_of_git_bisect() {
 #[test]
 fn an_exported_test_fails_from_the_release_that_bisect_names() {
     let folder = Folder::new(&format!("{HEAD}{REGRESSION}(check-sat)"), &["z3@5.4.2", "z3@5.5.0", "cvc5", "cvc4@1.8"]);
+    let limit = limit(&[REGRESSION]);
     for format in ["z3", "cvc5"] {
-        let said = folder.run(&format!("export a.smt2 --limit 1s --format {format} --out {format}"));
+        let said = folder.run(&format!("export a.smt2 --limit {limit} --format {format} --out {format}"));
         let name = said.split(".smt2").next().expect("a name");
         if format == "z3" {
             assert_eq!(folder.read(&format!("{name}.expected.out")), "sat\n");
@@ -81,14 +90,20 @@ fn an_exported_test_fails_from_the_release_that_bisect_names() {
         }
         folder.run(&format!("regress {format} --target z3@5.4.2"));
     }
-    assert_eq!(folder.json("bisect z3 --good z3@5.4.2 --bad z3@5.5.0 --limit 1s")["tests"][0]["first_bad"], "z3@5.5.0");
+    assert_eq!(
+        folder.json(&format!("bisect z3 --good z3@5.4.2 --bad z3@5.5.0 --limit {limit}"))["tests"][0]["first_bad"],
+        "z3@5.5.0"
+    );
 }
 
 #[test]
 fn a_night_fails_only_for_a_new_cause_and_bisect_names_its_commit() {
     let folder = planted();
     std::fs::create_dir(folder.path("nights")).expect("a folder");
-    let fuzz = "fuzz --reference z3@5.4.2 --limit 1s --confirm-limit 1s --seeds in --pop 2 --generations 0 --no-hunt --known nights --fail-on-defect";
+    let limit = limit(&WITNESSES);
+    let fuzz = format!(
+        "fuzz --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} --seeds in --pop 2 --generations 0 --no-hunt --known nights --fail-on-defect"
+    );
     for (night, (target, code, summary)) in [
         ("z1", 1, "New defect 001: a missing rewrite of `str.from_int`"),
         ("z1", 0, "still fails"),
@@ -144,7 +159,10 @@ fn all_theories_get_their_turn_and_the_run_can_be_replayed() {
 fn a_version_that_says_unknown_has_a_regression() {
     let script = "(declare-const a Int)(declare-const b (Seq Int))(assert (not (seq.contains b (seq.++ b (seq.extract b 1 a)))))(check-sat)";
     let folder = Folder::new(script, &["z3@5.4.2", "z3@5.5.0", "cvc5@1.4.2"]);
-    folder.run("triage a.smt2 --target z3@5.5.0 --reference z3@5.4.2 --limit 2s --confirm-limit 2s --out out");
+    let limit = option(limit_for("z3@5.4.2", script, Duration::from_secs(2)));
+    folder.run(&format!(
+        "triage a.smt2 --target z3@5.5.0 --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} --out out"
+    ));
     has(&folder.read("out/clusters/001/report.json"), &[r#""kind": "gives-up""#]);
     has(&folder.ends(1, "regress out --target z3@5.5.0"), &["unknown"]);
     folder.run("regress out --target z3@5.4.2");

@@ -6,7 +6,6 @@ use std::os::unix::fs::PermissionsExt;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
-use std::time::{Duration, Instant};
 
 use mulstringfuzz::record::RunDirectory;
 use nix::sys::signal::{Signal, killpg};
@@ -14,9 +13,8 @@ use nix::unistd::Pid;
 use tempfile::TempDir;
 
 use crate::support::installed::solver;
+use crate::support::timing::{has_ended, in_one_attempt, wait_until};
 
-/// Far above what anything takes on a busy machine: a guard against waiting for ever.
-const PATIENCE: Duration = Duration::from_secs(300);
 /// A reducer that knows one smaller form, and asks the test that it is given about that and about one that shows nothing.
 const REDUCER: &str = "#!/bin/sh\n\
     echo '(assert (= \"qqqq\" \"q\"))(check-sat)' >\"$2.tried\"\n\
@@ -70,21 +68,25 @@ impl Experiment {
         self.command(verb, further).output().expect("the program starts")
     }
 
-    /// Starts the runs, and stops them by this signal to the whole group once somebody hunts in `run`.
+    /// Starts the runs, and stops them by this signal to the whole group while somebody hunts in `run`. If that hunt ends
+    /// before the signal comes, it is made again.
     fn stopped_in(&self, run: &str, signal: Signal) -> Option<i32> {
-        let mut command = self.command("run", &["--jobs", "1", "--quiet"]);
-        let mut child =
-            command.process_group(0).stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("it starts");
-        let (started, folder) = (Instant::now(), self.run_folder(run));
-        while !(RunDirectory::is_in_use(&folder) && folder.join("hunt/findings").is_dir()) {
-            assert!(
-                started.elapsed() < PATIENCE && child.try_wait().expect("our child").is_none(),
-                "it hunts in {run}"
-            );
-            std::thread::sleep(Duration::from_millis(5));
-        }
-        killpg(Pid::from_raw(i32::try_from(child.id()).expect("a process number")), signal).expect("it is under way");
-        child.wait().expect("our child").code()
+        let (folder, mut code) = (self.run_folder(run), None);
+        let attempt = || {
+            fs::remove_dir_all(&folder).ok();
+            let mut command = self.command("run", &["--jobs", "1", "--quiet"]);
+            let mut child =
+                command.process_group(0).stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("it starts");
+            wait_until("the hunt", || folder.join("hunt/findings").is_dir() || has_ended(&mut child));
+            // It may have ended already.
+            let _ = killpg(Pid::from_raw(i32::try_from(child.id()).expect("a process number")), signal);
+            code = child.wait().expect("our child").code();
+            wait_until("the end of the run's process", || !RunDirectory::is_in_use(&folder));
+            assert!(folder.join("hunt/findings").is_dir(), "it hunts in {run}");
+            self.phase(run)
+        };
+        in_one_attempt(attempt, |phase| phase != "finished");
+        code
     }
 
     fn phase(&self, run: &str) -> String {

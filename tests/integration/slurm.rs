@@ -4,16 +4,14 @@
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::time::Duration;
 
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
 use crate::support::experiment;
 use crate::support::experiment::{Experiment, RUNS, logs, text, until};
+use crate::support::timing::PATIENCE;
 
-/// Far above what anything takes on a busy machine: a guard against waiting for ever.
-const PATIENCE: Duration = Duration::from_secs(300);
 /// The longest path that the cluster's script takes.
 const LONGEST_PATH: usize = 90;
 

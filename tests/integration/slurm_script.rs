@@ -5,12 +5,12 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
-use std::time::Duration;
 
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
 use crate::support::experiment::{Experiment, text, until};
+use crate::support::timing::PATIENCE;
 
 /// An experiment, and a folder with stand-ins for Slurm's commands, each a shell script that notes how it was called.
 struct Fake {
@@ -116,7 +116,7 @@ fn a_warning_is_passed_on_and_the_run_is_waited_for() {
         fs::remove_file(&begun).ok();
         fake.calls();
         let job = fake.job(&run, 0).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("bash");
-        until("the run", Duration::from_secs(60), || begun.exists().then_some(()), String::new);
+        until("the run", PATIENCE, || begun.exists().then_some(()), String::new);
         kill(Pid::from_raw(i32::try_from(job.id()).expect("a process")), signal).expect("it is under way");
         let output = job.wait_with_output().expect("its end");
         assert_eq!(output.status.code(), Some(130), "{}", text(&output));

@@ -53,8 +53,17 @@ fn eight_rows_with_the_papers_columns() {
     let runs = read("runs.csv");
     assert!(column(&runs, "total_lines").iter().all(|&lines| lines > 10_000.0), "{runs}");
     let charged = column(&runs, "charged_seconds");
-    // One evaluation beyond the budget at most: two runs at the limit, and an observed one.
-    assert!(charged.len() == 8 && charged.iter().all(|&seconds| (3.0..5.5).contains(&seconds)), "{charged:?}");
+    assert_eq!(charged.len(), 8, "{runs}");
+    for (row, seconds) in runs.lines().skip(1).zip(charged) {
+        let arm = row.split(',').next().expect("an arm");
+        let each = column(&read(&format!("../runs/{arm}/001/evaluations.csv")), "charged_seconds");
+        let last = each.last().expect("an evaluation");
+        // The thousandth is for the rounding of the sum.
+        assert!(
+            seconds >= 3.0 && seconds - last < 3.001,
+            "only the last evaluation passes the budget: {arm}: {each:?}"
+        );
+    }
     assert!(read("results.tex").contains("\\toprule"));
     assert_eq!(read("tables.md"), markdown);
 
