@@ -20,6 +20,8 @@ pub(crate) struct Entry {
     /// `None` of a part, and outside a run.
     pub(crate) search: Option<Box<SearchResult>>,
     pub(crate) folder: Option<Folder>,
+    /// The folders that it and its parts have had before, the latest last.
+    pub(super) former_folders: Vec<Folder>,
     pub(crate) dismissed: Option<Dismissal>,
     pub(crate) narrowed: Option<Box<Form>>,
     pub(crate) reduced: Option<Box<Reduced>>,

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use super::candidates::Folder;
 use super::entry::Entry;
 use super::event::{Event, Fact, Found, Setting};
 use super::grouping::{Cause, Grouping};
@@ -101,8 +102,12 @@ impl Store {
             }
             Event::Fact(id, fact) => {
                 match fact {
-                    Fact::Folder(Some(folder)) => self.last_folder = self.last_folder.max(folder.number()),
-                    Fact::Folder(None) | Fact::Searched(_) | Fact::Ran(_) | Fact::Located(_) | Fact::Explained(_) => {}
+                    Fact::Folder(folder) => {
+                        let (whole, former) = (self.whole(id), self.entries[id].folder);
+                        self.entries[whole].former_folders.extend(former);
+                        self.last_folder = self.last_folder.max(folder.map_or(0, Folder::number));
+                    }
+                    Fact::Searched(_) | Fact::Ran(_) | Fact::Located(_) | Fact::Explained(_) => {}
                     _ => self.changed.push(id),
                 }
                 self.entries[id].take(fact);

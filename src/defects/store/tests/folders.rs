@@ -87,6 +87,25 @@ fn the_entries_do_not_depend_on_the_order_in_which_evaluations_end() {
 }
 
 #[test]
+fn folders_move_with_their_scripts_when_a_better_witness_is_confirmed() {
+    let root = tempfile::tempdir().expect("a folder");
+    let root = root.path();
+    let (mut store, mut folders) = run(root, &[(1, BOTH), (2, AT)]);
+    for number in [1, 2] {
+        fs::write(root.join(format!("candidates/00{number}/note")), number.to_string()).expect("writable");
+    }
+    for (id, atom) in [(0, BOTH), (1, AT)] {
+        store.note(id, Fact::Reduced(Box::new(Reduced::imported(script(atom)))));
+        confirm(&mut store, id);
+        folders.update(&mut store).expect("writable");
+    }
+    assert_eq!(listed(root), [(1, 2, true), (3, 1, false)]);
+    let notes = ["candidates/003", "defects/001"].map(|it| fs::read_to_string(root.join(it).join("note")).expect(it));
+    assert_eq!(notes, ["1", "2"]);
+    assert!(!root.join("candidates/003/report.json").exists());
+}
+
+#[test]
 fn folders_are_only_output() {
     let root = tempfile::tempdir().expect("a folder");
     let root = root.path();

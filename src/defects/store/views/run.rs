@@ -1,7 +1,7 @@
 //! Writes a run's `defects/` and `candidates/` from its store.
 //!
-//! The store is saved first, a folder appears and disappears as a whole, and old folders go last. So a kill may leave a script in
-//! two folders until the run goes on, but it removes no script.
+//! The store is saved first, and a folder appears, moves and disappears as a whole. So a kill neither removes a script nor shows
+//! it twice, and the next process completes the folders.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use super::candidate::Shown;
 use super::files::{OPTIONAL, of_defect};
-use super::{INSTANCE, List, RECORD};
+use super::{CONFIRMATION, CONFIRMED, INSTANCE, List, RECORD};
 use crate::defects::reports::candidate::{DefectRecord, DefectState};
 use crate::defects::store::{Candidate, Folder, Store};
 use crate::support::storage::{RecordError, names, rendered};
@@ -87,6 +87,7 @@ impl RunFolders {
         let folders = store.folders();
         let has_changed = !self.written.keys().eq(folders.keys());
         let list = with_defects.then(|| List::of(store, None));
+        // Candidates come first, so a replaced witness has left the folder of its defect before the next one moves in.
         for (&folder, &id) in &folders {
             match folder {
                 Folder::Candidate(_) => self.write_candidate(store, id, folder)?,
@@ -102,7 +103,7 @@ impl RunFolders {
         if self.written.get(&folder) != Some(&shown.record) {
             // The record is written last, so a folder that has it is complete.
             if !self.has_file(folder, RECORD, &json(&shown.record)) {
-                self.write_folder(folder, &shown.candidate_files(), &[], &shown.record)?;
+                self.write_folder(store, id, &shown.candidate_files(), &shown.record)?;
             }
             self.written.insert(folder, shown.record);
         }
@@ -125,7 +126,7 @@ impl RunFolders {
         {
             let mut files = of_defect(store, list, defect);
             files.extend(shown.defect_files(defect.instance.clone()));
-            self.write_folder(folder, &files, &OPTIONAL, &shown.record)?;
+            self.write_folder(store, id, &files, &shown.record)?;
         }
         self.written.insert(folder, shown.record);
         Ok(())
@@ -135,28 +136,46 @@ impl RunFolders {
         fs::read(folder.path(&self.root).join(name)).is_ok_and(|there| there == text.as_bytes())
     }
 
+    /// The folder that still shows an entry's script, although the store has given the script another one.
+    fn left_behind(&self, store: &Store, id: usize) -> Option<Folder> {
+        let (whole, text) = (store.whole(id), &store.entries[id].found.text);
+        let is_kept = |folder: Folder| store.folders().get(&folder).is_some_and(|&other| store.whole(other) == whole);
+        let mut former = store.entries[whole].former_folders.iter().rev().copied();
+        former.find(|&folder| self.has_file(folder, INSTANCE, text) && !is_kept(folder))
+    }
+
     fn write_folder(
         &self,
-        folder: Folder,
+        store: &Store,
+        id: usize,
         files: &BTreeMap<String, String>,
-        optional: &[&str],
         record: &DefectRecord,
     ) -> Result<(), RecordError> {
+        let Some(folder) = store.entries[id].folder else { return Ok(()) };
+        let optional = [&OPTIONAL[..], &[names::REDUCED, CONFIRMATION, CONFIRMED]].concat();
         let fill = |path: &Path| {
-            rendered::write(path, files, optional)?;
+            rendered::write(path, files, &optional)?;
             rendered::write(path, &BTreeMap::from([(RECORD.to_owned(), json(record))]), &[])
         };
         let path = folder.path(&self.root);
         if path.is_dir() {
             return fill(&path);
         }
-        let unfinished = self.cleared()?;
-        fill(&unfinished)?;
-        let parent = path.parent().filter(|parent| !parent.is_dir());
-        parent
-            .map_or(Ok(()), fs::create_dir)
-            .and_then(|()| fs::rename(unfinished, &path))
-            .map_err(RecordError::write(&path))
+        let move_here = |from: &Path| {
+            let parent = path.parent().filter(|parent| !parent.is_dir());
+            parent
+                .map_or(Ok(()), fs::create_dir)
+                .and_then(|()| fs::rename(from, &path))
+                .map_err(RecordError::write(&path))
+        };
+        // A folder in `defects/` must have the report of a defect at any moment.
+        let from = match self.left_behind(store, id) {
+            Some(former @ Folder::Defect(_)) => return move_here(&former.path(&self.root)).and_then(|()| fill(&path)),
+            Some(former) => former.path(&self.root),
+            None => self.cleared()?,
+        };
+        fill(&from)?;
+        move_here(&from)
     }
 
     /// Removes the folders that the store has given up. One with a number above `last` is the user's.
