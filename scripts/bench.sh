@@ -14,7 +14,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-cargo build --locked --release
+# Fully optimised, as the release that it is compared with.
+cargo build --locked --profile bench
 program=${CARGO_TARGET_DIR:-target}/release/mulstringfuzz
 [ "${1:-}" != ddsmt ] || exec python3 -B benches/ddsmt.py "$program" "${@:2}"
 if [ "${1:-}" = search ]; then

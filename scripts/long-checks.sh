@@ -13,6 +13,7 @@ every_gcc() {
 
 failed=()
 scripts/api.sh || failed+=("the library's API")
+scripts/packages.sh || failed+=("the wheel and the packaged crate")
 every_gcc || failed+=("coverage with every GCC")
 scripts/fuzz.sh 60 || failed+=("timed fuzzing")
 scripts/coverage.sh || failed+=("our own line coverage")

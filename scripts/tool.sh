@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Prints the path of a development tool, after installing it into the user's cache folder if it is not there. Needs no root.
 #
-#   scripts/tool.sh cargo-nextest | cargo-deny | cargo-semver-checks | ruff | mypy
+#   scripts/tool.sh cargo-nextest | cargo-deny | cargo-semver-checks | ruff | mypy | maturin
 #   scripts/tool.sh g++-13 | g++-14 | g++-15 | actionlint      exit code 3 where neither the machine nor micromamba has it
 set -euo pipefail
 tools=${MULSTRINGFUZZ_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/mulstringfuzz}/tools
@@ -22,7 +22,7 @@ wheel() {
 
 name=${1:-}
 program=$name
-# A linter has one version, so that a new one does not fail an old commit. Of the others the machine's own will do.
+# A linter or packager has one version, so that a new one does not fail an old commit. Of the others the machine's own will do.
 case $name in
 cargo-nextest) version=0.9.132 ;;
 cargo-deny) version=0.19.0 ;;
@@ -30,10 +30,11 @@ cargo-semver-checks) version=0.51.0 ;;
 ruff) version=0.17.8 ;;
 actionlint) version=1.7.12 ;;
 mypy) version=2.5.0 ;;
+maturin) version=1.16.0 ;;
 g++-1[345]) version=${name#g++-} program=$(uname -m)-conda-linux-gnu-g++ ;;
 *) sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2 ;;
 esac
-if [[ $name != ruff && $name != mypy ]] && command -v "$name"; then
+if [[ $name != ruff && $name != mypy && $name != maturin ]] && command -v "$name"; then
     exit 0
 fi
 
@@ -49,6 +50,8 @@ if [ ! -e "$home/installed" ]; then
     cargo-nextest | cargo-deny) conda "$name=$version" || crate "$name@$version" ;;
     cargo-semver-checks) crate "$name@$version" ;;
     ruff | mypy) wheel "$name==$version" ;;
+    # Its wheel holds a program, which pip puts into bin/.
+    maturin) python3 -m pip install --quiet --disable-pip-version-check --target "$home" "$name==$version" ;;
     actionlint) conda "$name=$version" || exit 3 ;;
     *) conda "gxx_linux-64=$version" || exit 3 ;;
     esac >&2

@@ -1,0 +1,72 @@
+#!/usr/bin/env bash
+# Installs what we distribute outside the checkout, and lets it set solvers up and confirm a defect there.
+#
+#   scripts/packages.sh [wheel] [crate]    default: both; each takes a release build
+set -euo pipefail
+cd "$(dirname "$0")/.."
+[ $# != 0 ] || set -- wheel crate
+for package in "$@"; do
+    [[ $package == wheel || $package == crate ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' scripts/packages.sh >&2 && exit 2; }
+done
+
+checkout=$(pwd -P)
+version=$(sed -n '0,/^version = "\(.*\)"/s//\1/p' Cargo.toml)
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+
+fail() {
+    echo "packages.sh: $package: $*" >&2
+    exit 1
+}
+
+# at_most MEGABYTES FILE
+at_most() {
+    local bytes
+    bytes=$(stat -c %s "$2")
+    echo "packages.sh: ${2##*/} has $bytes bytes"
+    [ "$bytes" -le $(($1 * 1000000)) ] || fail "that is over $1 MB"
+}
+
+# Each of these installs into $home.
+install_wheel() {
+    local wheel
+    wheel=$(scripts/wheel.sh "$scratch")
+    at_most 15 "$wheel"
+    # Debian's Python can put pip into an environment only with a further package.
+    python3 -m venv --without-pip "$home"
+    python3 -m pip --python "$home/bin/python" install --quiet --disable-pip-version-check --no-index "$wheel"
+}
+install_crate() {
+    local source=$scratch/mulstringfuzz-$version
+    cargo package --locked --allow-dirty --no-verify --package mulstringfuzz --target-dir "$scratch/target"
+    at_most 3 "$scratch/target/package/${source##*/}.crate"
+    tar -xzf "$scratch/target/package/${source##*/}.crate" -C "$scratch"
+    (cd "$source" && cargo install --locked --path . --root "$home" --target-dir "$scratch/target")
+    rm -r "$source" "$scratch/target"
+}
+
+confirm_a_defect() (
+    program=$home/bin/mulstringfuzz
+    at_most 30 "$program"
+    # It runs elsewhere with an empty cache, so only a built-in path could lead it to the checkout.
+    ! grep -qaF "$checkout/" "$program" || fail "the program names $checkout"
+    cd "$home"
+    unset OLDPWD
+    export MULSTRINGFUZZ_CACHE=$home/cache
+    [ "$("$program" --version)" = "mulstringfuzz $version" ] || fail "its version is not $version"
+    "$program" setup z3@5.5.0 cvc5@1.4.2
+    # Z3 5.5.0 does not answer this.
+    echo '(set-logic QF_SLIA)(declare-fun a () String)(assert (distinct (str.to_int a) (str.to_int (str.++ a a))))(check-sat)' >slow.smt2
+    "$program" triage slow.smt2 --target z3@5.5.0 --reference cvc5@1.4.2 --limit 3s --confirm-limit 3s --budget 20s --out triage
+    grep -F ': 1 confirmed' triage/triage.md || fail "it confirms no defect"
+)
+
+for package in "$@"; do
+    home=$scratch/$package
+    case $package in
+    wheel) install_wheel ;;
+    crate) install_crate ;;
+    esac
+    confirm_a_defect
+done
+echo "packages.sh: passed: $*"
