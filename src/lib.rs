@@ -14,7 +14,7 @@
 //!
 //! The modules below the root keep their paths. The feature `internals` shows them in this documentation.
 
-// It panics when standard error is gone; `console::say` does not.
+// It panics when standard error is gone; `say!` does not.
 #![warn(clippy::print_stderr)]
 
 // A folder uses only those above it. ARCHITECTURE.md has the map.

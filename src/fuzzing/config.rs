@@ -190,6 +190,13 @@ impl RunConfig {
         })
     }
 
+    /// Takes `work` for a run that [prefers it](RunOptions::prefers_work), where it can be used or `diverse` cannot.
+    pub(crate) fn take_work(&mut self, solvers_count_work: bool) {
+        if solvers_count_work || !self.added.objectives.is_empty() {
+            self.variant = Variant::Work;
+        }
+    }
+
     /// Refuses options of a new run that do not fit together.
     pub(crate) fn check_new(&self) -> anyhow::Result<()> {
         let RunConfig { variant, generator, .. } = self;

@@ -77,7 +77,8 @@ impl Ladder<'_> {
         };
         let pause = Pause { after_seconds: first.as_secs_f64(), goes_on: &goes_on };
         let within = |work| {
-            target::run((self.target, &individual.script), (last, work), (Some(pause), self.compares_work), interrupt)
+            let step = target::Step { limit: last, most_work: work, pause: Some(pause), counts: self.compares_work };
+            target::run(self.target, &individual.script, step, interrupt)
         };
         let (mut run, mut of_earlier_run) = (within(last_work)?, 0.0);
         // Some loops count work so fast that its limit says nothing about time: the target may even be the quicker one.
@@ -138,8 +139,12 @@ impl Ladder<'_> {
         };
         // A reference that needs much longer than the target shows no difference worth following.
         let limit = Duration::from_secs_f64(1.5 * run.timed.cpu_seconds).max(self.rungs.first / 2);
-        let TargetRun { timed, counters, .. } =
-            target::run((reference, &individual.script), (limit, None), (None, true), interrupt)?;
+        let TargetRun { timed, counters, .. } = target::run(
+            reference,
+            &individual.script,
+            target::Step { limit, counts: true, ..target::Step::default() },
+            interrupt,
+        )?;
         let (both, seconds) =
             (timed.answer.is_solved().then(|| [work, work_of(&counters, timed.cpu_seconds)]), timed.cpu_seconds);
         if timed.answer.is_solved() || matches!(timed.answer, Answer::Crash(_) | Answer::InvalidModel(_)) {

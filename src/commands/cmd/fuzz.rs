@@ -239,22 +239,17 @@ impl Arguments {
         if let Some(all) = &mut options.further_references {
             let mut seen = BTreeSet::new();
             all.retain(|name| seen.insert(name.clone()));
-            // The search for small models cannot be the first reference.
-            options.reference = all.iter().position(|name| name != model_search::NAME).map(|place| all.remove(place));
+            // The search for small models cannot be the first reference. Alone, it is refused later.
+            let first = all.iter().position(|name| name != model_search::NAME).unwrap_or(0);
+            options.reference = Some(all.remove(first));
         }
         Ok(options)
     }
 
     fn asked(&self) -> anyhow::Result<Asked<'_>> {
         let file = self.config.as_deref().map(read_options).transpose()?.unwrap_or_default();
-        let is_of_a_run = file.screening.is_some();
-        let mut options = self.options()?.or(file);
-        // A run has mostly chosen its variant itself, so that gives way to the user's --no-ladder or --generator.
-        if is_of_a_run && self.variant.is_none() && !options.admits_work() {
-            options.variant = options.variant.map(|it| if it.needs_ladder() { Variant::Diverse } else { it });
-        }
         Ok(Asked {
-            options,
+            options: self.options()?.over_file(file),
             prefers_work: false,
             extensions: Extensions::default(),
             known: &self.known,

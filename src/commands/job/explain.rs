@@ -73,8 +73,9 @@ impl Explained {
     }
 
     pub(crate) fn json(&self) -> serde_json::Result<String> {
-        let mut json = serde_json::to_value(&self.explanation)?;
-        json["stuck"] = self.location.json();
+        let Explanation { where_time_goes, growth } = &self.explanation;
+        let json =
+            serde_json::json!({ "where_time_goes": where_time_goes, "growth": growth, "stuck": self.location.json() });
         Ok(serde_json::to_string_pretty(&json)? + "\n")
     }
 }
@@ -92,7 +93,7 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     let target = find_working(&args.target, &profiles, &cache, interrupt)?;
     let reference = InstalledProver::new(find_working(&args.reference, &profiles, &cache, interrupt)?);
     let prover = InstalledProver::new(target.clone());
-    premise::check(args, (&script, relative.as_ref()), (&prover, &reference), interrupt)?;
+    premise::check(args, &script, relative.as_ref(), &prover, &reference, interrupt)?;
     let named = args.instrumented.as_ref();
     let observed = Observed { cpu: args.observe_limit, soft: args.observe_soft_limit };
     let scaled = Limits { each: args.limit, all: args.budget };

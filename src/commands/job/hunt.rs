@@ -121,7 +121,7 @@ impl Begun {
         console.title(&format!("{}, seed {}", names.join(", "), args.seed));
         let watch = Display::new(&console, seeds, args, before);
         let screening = args.screening();
-        let hunted = hunted(source.as_ref(), &provers, (&plan, &screening), keeping, &watch, interrupt);
+        let hunted = hunted(source.as_ref(), &provers, &plan, &screening, keeping, &watch, interrupt);
         seeds.last_note().iter().for_each(|note| watch.warn(note));
         let has_timeouts = |tally: &Tally| tally.answers.values().any(|it| it.contains_key(Answer::Timeout.name()));
         if matches!((&screening, &hunted), (Screening::Ladder(_), Ok((outcome, _))) if has_timeouts(&outcome.tally)) {
@@ -160,7 +160,8 @@ impl Begun {
 pub(in crate::commands::job) fn hunted(
     source: &dyn Source,
     provers: &[&dyn Prover],
-    (plan, screening): (&Plan<'_>, &Screening),
+    plan: &Plan<'_>,
+    screening: &Screening,
     keeping: Keeping,
     watch: &dyn Watch,
     interrupt: &Interrupt,

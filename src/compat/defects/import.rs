@@ -36,7 +36,10 @@ pub(crate) fn from_folders(root: &Path, stored: Option<Store>, setting: &Setting
     for home in [names::CANDIDATES, names::DEFECTS].map(|name| root.join(name)).iter().filter(|home| home.is_dir()) {
         folders.extend(records_in(home)?);
     }
-    folders.sort_by_key(|(_, record)| (record.number, record.state != DefectState::Confirmed));
+    // A user's copy of a folder, such as `001-copy`, gives way to the folder itself.
+    folders.sort_by_key(|(path, record)| {
+        (record.number, *path != folder_of(record).path(root), record.state != DefectState::Confirmed)
+    });
     folders.dedup_by_key(|(_, record)| record.number);
     let mut store = stored.map_or_else(|| examined(root, &folders, setting), Ok)?;
     let filed = store.folders();

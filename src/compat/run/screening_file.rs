@@ -50,6 +50,7 @@ pub(crate) fn completed(options: RunOptions, root: &Path) -> Result<RunOptions, 
     let screening = |ladder| Screening { small_slots, small_skipped, scheduled, unknown_counts, compares_work, ladder };
     Ok(RunOptions {
         variant: file.variant.filter(|_| options.variant == Some(Variant::Diverse)).or(options.variant),
+        ladder: file.ladder.map(|_| true).filter(|_| !options.variant.is_some_and(Variant::screens)).or(options.ladder),
         further_references: Some(file.further_references),
         added: Some(Added { objectives: file.objectives, ..Added::default() }),
         screening: file.ladder.map(screening),

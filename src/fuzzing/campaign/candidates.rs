@@ -4,10 +4,11 @@ use super::error::CampaignError;
 use super::run::Campaign;
 use super::setup::Source;
 use crate::defects::reports::candidate::{SearchResult, SearchRun};
-use crate::defects::store::{Candidate, Setting, Stored, import};
+use crate::defects::store::{Candidate, Setting, Store, Stored, import};
 use crate::fuzzing::record::copy_candidates;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Evaluated;
+use crate::support::storage::{RecordError, names};
 
 /// The structural class of a script: how many assertions, and which operators how often. Candidates of one class are
 /// likely one defect.
@@ -21,16 +22,22 @@ impl Campaign<'_> {
     /// Opens the run's store, and completes the folders that a kill has left behind it. A replay takes both from its run.
     pub(super) fn open_store(&mut self) -> Result<(), CampaignError> {
         let directory = self.recorder.directory();
-        if let Source::Replay(log) = self.setup.source
-            && log.root() != directory.root()
-        {
-            copy_candidates(&log.root(), directory)?;
-        }
-        let setting = match self.setup.source {
-            Source::Solvers { examiner, .. } => examiner.solvers.setting(),
-            Source::Replay(_) => Setting { dialect: self.setup.dialect, ..self.setup.config.store_setting() },
+        let root = directory.root();
+        let own = || Setting { dialect: self.setup.dialect, ..self.setup.config.store_setting() };
+        self.store = match self.setup.source {
+            Source::Solvers { examiner, .. } => import::of_run(root, &examiner.solvers.setting())?,
+            Source::Replay(log) if log.root() == root => import::of_run(root, &own())?,
+            Source::Replay(log) => {
+                copy_candidates(&log.root(), directory)?;
+                let stored = Store::read(root).or_else(|_| {
+                    let (damaged, copy) = (log.root().join(names::STORE), root.join(names::STORE));
+                    let note = format!("warning: {} is damaged; the replay reads the folders", damaged.display());
+                    self.setup.monitor.note(&note);
+                    std::fs::remove_file(&copy).map(|()| None).map_err(RecordError::write(&copy))
+                })?;
+                import::completed(root, stored, &own())?
+            }
         };
-        self.store = import::of_run(directory.root(), &setting)?;
         Ok(self.folders.update_candidates(&mut self.store)?)
     }
 

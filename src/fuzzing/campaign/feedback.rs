@@ -25,7 +25,7 @@ pub struct Sample<'a> {
 pub type Feedback = fn(&Sample<'_>) -> f64;
 
 /// An objective that sees each script once, in the order of their numbers, and may remember what it has seen.
-pub(super) type Stateful = Box<dyn FnMut(&Sample<'_>) -> f64>;
+pub(super) type Stateful = Box<dyn FnMut(&Sample<'_>) -> f64 + Send + Sync>;
 
 /// The value of each objective.
 pub(crate) type Point = Vec<f64>;

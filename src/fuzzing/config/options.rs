@@ -177,6 +177,17 @@ impl RunOptions {
         }
     }
 
+    /// These options, and where they leave a key open, those of a file.
+    pub(crate) fn over_file(self, file: Self) -> Self {
+        // A run has mostly chosen its variant itself, so that gives way to the user's --no-ladder or --generator.
+        let gives_way = self.variant.is_none() && file.screening.is_some();
+        let mut options = self.or(file);
+        if gives_way && !options.admits_work() && options.variant.is_some_and(Variant::needs_ladder) {
+            options.variant = Some(Variant::Diverse);
+        }
+        options
+    }
+
     /// The defaults of a user's new run, which is to find many different defects. Where the paper's variants and limits are not
     /// asked for, a short limit tries more scripts, and a long one confirms.
     pub(crate) fn unless_told(&self) -> Self {
@@ -201,7 +212,7 @@ impl RunOptions {
     }
 
     /// Whether ladder and generator leave room for `work`.
-    pub(crate) fn admits_work(&self) -> bool {
+    fn admits_work(&self) -> bool {
         self.ladder != Some(false) && !self.generator.as_deref().is_some_and(graded::is_scheduled)
     }
 }

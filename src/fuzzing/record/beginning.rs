@@ -56,7 +56,7 @@ pub(super) fn write_config(directory: &RunDirectory, config: &RunConfig) -> Resu
     directory.write(names::CONFIG, toml.as_bytes())
 }
 
-/// The options in a TOML file. Those of a run's `config.toml` are whole in every format.
+/// The options in a TOML file. Those of a run's `config.toml` include what format 4 kept beside it.
 pub(crate) fn read_options(file: &Path) -> anyhow::Result<RunOptions> {
     let options = RunOptions::read(file)?;
     match file.parent().filter(|_| file.ends_with(names::CONFIG)) {
@@ -69,24 +69,29 @@ pub(crate) fn read_options(file: &Path) -> anyhow::Result<RunOptions> {
 pub(crate) fn read_config(root: &Path) -> Result<RunConfig, RecordError> {
     let path = root.join(names::CONFIG);
     let options = RunOptions::read(&path).map_err(|error| RecordError::damaged(&path, error))?;
-    config_of_run(options, root)
+    let config = config_of_run(options, root)?;
+    check_ladder(&config, root).map(|()| config)
 }
 
-/// The same, given the options in its `config.toml`.
+/// The same from the options in its `config.toml`, for readers that do not need the ladder.
 pub(crate) fn config_of_run(options: RunOptions, root: &Path) -> Result<RunConfig, RecordError> {
     let path = root.join(names::CONFIG);
     let options = screening_file::completed(options, root)?;
     // Earlier formats have no key `ladder`, and their `diverse` may have run without one.
     let options = RunOptions { ladder: Some(options.screening.is_some()), ..options };
-    let config = RunConfig::resolve(options).map_err(|error| RecordError::damaged(&path, error))?;
+    RunConfig::resolve(options).map_err(|error| RecordError::damaged(&path, error))
+}
+
+/// Refuses a configuration that has lost the ladder which the run's table shows.
+pub(crate) fn check_ladder(config: &RunConfig, root: &Path) -> Result<(), RecordError> {
     let table = fs::File::open(root.join(names::EVALUATIONS)).map(BufReader::new);
     let header = table.ok().and_then(|table| table.lines().next()?.ok()).unwrap_or_default();
     if !config.ladder && header.contains(WORK_COLUMN) {
         let why = "the run has a ladder of limits, but neither [screening] here nor screening.toml describes it; copy that \
                    from a run with the same solvers";
-        return Err(RecordError::damaged(&path, why));
+        return Err(RecordError::damaged(&root.join(names::CONFIG), why));
     }
-    Ok(config)
+    Ok(())
 }
 
 /// The line table of a run directory.

@@ -283,7 +283,8 @@ impl ObservationLog {
     pub(super) fn append_evaluation(
         &mut self,
         evaluated: &Evaluated,
-        (trace_lines, climbed): (Option<u64>, Option<Climbed>),
+        trace_lines: Option<u64>,
+        climbed: Option<Climbed>,
         spent: Spent,
     ) -> Result<(), RecordError> {
         let individual = &evaluated.individual;
@@ -295,9 +296,9 @@ impl ObservationLog {
         let Some(climbed) = climbed else {
             return self.append(&FrameHead::Observation { spent, observation }, &counts);
         };
-        let bytes = compact::encode((*observation.clone(), individual.fingerprint), climbed, spent);
+        let bytes = compact::encode(*observation.clone(), individual.fingerprint, climbed, spent);
         let bytes = bytes.map_err(|error| self.damaged(error))?;
-        self.append_encoded((&FrameHead::Observation { spent, observation }, &bytes), &counts)
+        self.append_encoded(&FrameHead::Observation { spent, observation }, &bytes, &counts)
     }
 
     /// Appends that from here on the run breeds others than it bred before.
@@ -352,10 +353,10 @@ impl ObservationLog {
 
     fn append(&mut self, head: &FrameHead, body: &[u8]) -> Result<(), RecordError> {
         let json = serde_json::to_vec(head).map_err(|error| self.damaged(error))?;
-        self.append_encoded((head, &json), body)
+        self.append_encoded(head, &json, body)
     }
 
-    fn append_encoded(&mut self, (head, encoded): (&FrameHead, &[u8]), body: &[u8]) -> Result<(), RecordError> {
+    fn append_encoded(&mut self, head: &FrameHead, encoded: &[u8], body: &[u8]) -> Result<(), RecordError> {
         let (offset, bytes) = (self.file.length(), frame::encode(encoded, body));
         self.file.append(&bytes)?;
         self.note(head, body, Place { offset, length: bytes.len() })

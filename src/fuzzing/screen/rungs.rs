@@ -60,20 +60,22 @@ impl Rungs {
         limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<Self, EvaluateError> {
+        let run = |script: &Script, limit| {
+            target::run(solver, script, target::Step { limit, ..target::Step::default() }, interrupt)
+        };
         let longest = (limit / 4).min(LONGEST_CALIBRATION);
         let trivial = parse(solver.profile.self_test.script(), "", &ParseOptions::default()).unwrap_or_default();
         let question = Question { script: &trivial, seed: None, limit: longest, check_model: false };
         let (mut start, mut of_references) = (f64::INFINITY, f64::INFINITY);
         for _ in 0..TRIVIAL_RUNS {
-            start = start
-                .min(target::run((solver, &trivial), (longest, None), (None, false), interrupt)?.timed.cpu_seconds);
+            start = start.min(run(&trivial, longest)?.timed.cpu_seconds);
             of_references = of_references.min(references.slowest(&question, interrupt).map_err(failure)?);
         }
         // Only the median counts, so a run far above a trivial one need not end.
         let patience = milliseconds(2.0 * FACTOR * start).max(SHORTEST_LAST / 2).min(longest);
         let mut runs = vec![(start, None)];
         for script in scripts {
-            let run = target::run((solver, script), (patience, None), (None, false), interrupt)?;
+            let run = run(script, patience)?;
             // A script that is not run says nothing.
             runs.extend((run.timed.cpu_seconds > 0.0).then_some((run.timed.cpu_seconds, run.work)));
         }

@@ -25,14 +25,26 @@ pub(super) struct TargetRun {
     pub(super) counters: BTreeMap<String, u64>,
 }
 
-/// Runs the target with the question for a model, within this CPU time and this much work. If it `counts`, it is
-/// also asked for its counters.
+/// How one run of the ladder is limited and observed.
+#[derive(Default)]
+pub(super) struct Step<'a> {
+    /// CPU time.
+    pub(super) limit: Duration,
+    /// The limit in the solver's own units.
+    pub(super) most_work: Option<u64>,
+    pub(super) pause: Option<Pause<'a>>,
+    /// Whether the solver is asked for its counters.
+    pub(super) counts: bool,
+}
+
+/// Runs the target with the question for a model.
 pub(super) fn run(
-    (target, script): (&Solver, &Script),
-    (limit, most_work): (Duration, Option<u64>),
-    (pause, counts): (Option<Pause<'_>>, bool),
+    target: &Solver,
+    script: &Script,
+    step: Step<'_>,
     interrupt: &Interrupt,
 ) -> Result<TargetRun, EvaluateError> {
+    let Step { limit, most_work, pause, counts } = step;
     let asking = asking_as(script, &target.profile.model);
     let unsupported = undecided_operator(script, target).map(|operator| Answer::Unsupported(operator.to_owned()));
     let text = match unsupported.map_or_else(|| text_for(asking.as_ref().unwrap_or(script), target), Err) {

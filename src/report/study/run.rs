@@ -16,7 +16,7 @@ use crate::fuzzing::record::format::{
     DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary,
 };
 use crate::fuzzing::record::{
-    RecordedDefect, config_of_run, read_defects, read_environment, read_members, read_summary,
+    RecordedDefect, check_ladder, config_of_run, read_defects, read_environment, read_members, read_summary,
 };
 use crate::report::error::ReportError;
 use crate::solvers::evaluate::runtime::{is_solved_as_recorded, ran_out_as_recorded};
@@ -105,6 +105,7 @@ impl Run {
         version::check(root)?;
         let config_path = root.join(names::CONFIG);
         let description = config_of_run(RunOptions::read(&config_path)?, root)?;
+        check_ladder(&description, root)?;
         let config_text =
             std::fs::read_to_string(&config_path).map_err(|source| ReportError::Read { path: config_path, source })?;
         let environment = root.join(names::ENVIRONMENT).is_file().then(|| read_environment(root)).transpose()?;

@@ -19,8 +19,10 @@ use crate::solvers::solver::process::Interrupt;
 /// A script that the target does not take, a solver that cannot be run, or an interrupt.
 pub(super) fn check(
     args: &ExplainRequest,
-    (script, relative): (&Script, Option<&Script>),
-    (target, reference): (&InstalledProver, &InstalledProver),
+    script: &Script,
+    relative: Option<&Script>,
+    target: &InstalledProver,
+    reference: &InstalledProver,
     interrupt: &Interrupt,
 ) -> anyhow::Result<()> {
     let file = args.file.display();

@@ -99,9 +99,9 @@ impl Afterwards<'_> {
 
     fn triage_and_hunt(&self, run: &mut RunFolders, summary: &Summary, interrupt: &Interrupt) -> anyhow::Result<()> {
         let root = &run.root().to_owned();
-        let time = Time::of(self.jobs, root, summary)?;
-        let suspects = if self.hunts { unjudged(root)? } else { Vec::new() };
         let (config, _) = recorded(root)?;
+        let time = Time::of(self.jobs, &config, summary);
+        let suspects = if self.hunts { unjudged(root)? } else { Vec::new() };
         // A list that is there must not fall behind the run.
         let wants_list =
             (self.triages && summary.defects + summary.candidates > 0) || root.join(names::TRIAGE).is_dir();
@@ -128,17 +128,16 @@ struct Time {
 }
 
 impl Time {
-    fn of(jobs: NonZeroUsize, root: &Path, summary: &Summary) -> anyhow::Result<Self> {
-        let (config, _) = recorded(root)?;
+    fn of(jobs: NonZeroUsize, config: &RunConfig, summary: &Summary) -> Self {
         let seconds = |seconds: f64| Duration::try_from_secs_f64(seconds.max(0.0)).unwrap_or_default();
         // What came after the search before the run was resumed counts, so that no resumption has the grace anew.
         let spent = summary.wall_seconds + summary.afterwards_seconds;
         let left = config.stop.budget.map(|budget| (budget + grace(budget)).saturating_sub(seconds(spent)));
-        Ok(Time {
+        Time {
             end: left.and_then(|left| Instant::now().checked_add(left)),
             spent: seconds(summary.total_core_seconds),
             jobs,
-        })
+        }
     }
 
     /// What the triage may take; `is_last` if no hunt follows. `None` if too little is left.

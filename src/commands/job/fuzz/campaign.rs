@@ -16,7 +16,7 @@ use crate::fuzzing::campaign::{
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::{Aftermath, LineTable};
 use crate::fuzzing::record::{
-    Journal, OBSERVATION_LOG, ObservationLog, Recorder, TOLD, read_lines, read_seeds, read_summary,
+    Journal, OBSERVATION_LOG, ObservationLog, Recorder, TOLD, check_ladder, read_lines, read_seeds, read_summary,
 };
 use crate::fuzzing::search::Variant;
 use crate::smt::smtlib::script::Script;
@@ -98,16 +98,17 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
         console.warn("warning: the configuration names parts that a program had added; this run does without them");
         config.added = extensions.names();
     }
-    if prefers_work && !config.added.objectives.is_empty() {
-        config.variant = Variant::Work;
+    if prefers_work {
+        // The solvers are not known yet, but the check below needs the variant that added objectives call for.
+        config.take_work(false);
     }
     load_theories(&config)?;
     // Whatever the user got wrong must not leave a folder in the way of the next try, so that it is made last.
     RunDirectory::check_free(out)?;
     config.check_new()?;
     let roles = Roles::find(&config, profiles, interrupt)?;
-    if prefers_work && [&roles.target, &roles.reference].iter().all(|it| it.statistics_question().is_some()) {
-        config.variant = Variant::Work;
+    if prefers_work {
+        config.take_work([&roles.target, &roles.reference].iter().all(|it| it.statistics_question().is_some()));
     }
     complete(&mut config, &roles, console)?;
     let accepted = fragment_of(&config)?;
@@ -173,6 +174,7 @@ pub(crate) fn resume(
 ) -> anyhow::Result<Report> {
     let Asked { mut options, extensions, profiles, jobs, reserve, .. } = asked;
     let (before, environment) = recorded(root)?;
+    check_ladder(&before, root)?;
     // This is no error, because `diverse` was the name of a release's default.
     if before.variant.needs_ladder() && options.variant.take_if(|it| *it == Variant::Diverse).is_some() {
         let variant = before.variant;
@@ -222,6 +224,7 @@ pub(crate) fn replay(
     console: &Console,
 ) -> anyhow::Result<Report> {
     let (config, mut environment) = recorded(root)?;
+    check_ladder(&config, root)?;
     load_theories(&config)?;
     let (lines, texts) = (read_lines(root)?, read_seeds(root)?);
     let seeds = seeds::parse_recorded(&texts)?;

@@ -77,7 +77,7 @@ pub(super) fn judge_suspects(
         deadline,
     };
     let source = Themselves::new(&suspects);
-    let (outcome, result) = hunted(&source, &provers, (&plan, &Screening::Off), keeping, &Unwatched, interrupt)?;
+    let (outcome, result) = hunted(&source, &provers, &plan, &Screening::Off, keeping, &Unwatched, interrupt)?;
     result?;
     let left = unjudged(root)?.len();
     if left > 0 && !interrupt.is_set() {

@@ -224,9 +224,7 @@ impl<'a> Store<'a> {
             write(&folder, "assignment.smt2", &assignment)?;
         }
         write(&folder, names::REPORT, &page)?;
-        let mut json = shown.json();
-        json["defect"] = serde_json::to_value(&defect)?;
-        write(&folder, "finding.json", &serde_json::to_string_pretty(&json)?)?;
+        write(&folder, "finding.json", &shown.json(&defect)?)?;
         Ok(defect)
     }
 

@@ -2,9 +2,10 @@
 
 use std::fmt::Write;
 
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use super::Shown;
+use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::report::{Texts, markdown};
 use crate::defects::hunt::witness::Witness;
 use crate::defects::oracle::OracleError;
@@ -53,12 +54,17 @@ impl Shown<'_> {
         self.denied.as_ref().unwrap_or(&self.testimonies)
     }
 
-    pub(crate) fn json(&self) -> Value {
-        let mut json = json!({ "testimonies": self.last_answers() });
-        if self.is_once() {
-            json["seen"] = json!(self.testimonies);
+    pub(crate) fn json(&self, defect: &Defect) -> serde_json::Result<String> {
+        #[derive(Serialize)]
+        struct File<'a> {
+            defect: &'a Defect,
+            #[serde(skip_serializing_if = "Option::is_none")]
+            seen: Option<&'a [Testimony]>,
+            testimonies: &'a [Testimony],
         }
-        json
+
+        let seen = self.is_once().then_some(&self.testimonies[..]);
+        serde_json::to_string_pretty(&File { defect, seen, testimonies: self.last_answers() })
     }
 
     /// The report.

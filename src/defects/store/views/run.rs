@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use super::candidate::Shown;
 use super::files::{OPTIONAL, of_defect};
-use super::{CONFIRMATION, CONFIRMED, INSTANCE, List, RECORD};
+use super::{CONFIRMATION, CONFIRMED, INSTANCE, ISSUE, List, RECORD, REPORT_JSON, WITNESSES};
 use crate::defects::reports::candidate::{DefectRecord, DefectState};
 use crate::defects::store::{Candidate, Folder, Store};
 use crate::support::storage::{RecordError, names, rendered};
@@ -152,7 +152,11 @@ impl RunFolders {
         record: &DefectRecord,
     ) -> Result<(), RecordError> {
         let Some(folder) = store.entries[id].folder else { return Ok(()) };
-        let optional = [&OPTIONAL[..], &[names::REDUCED, CONFIRMATION, CONFIRMED]].concat();
+        let optional = match folder {
+            Folder::Defect(_) => [&OPTIONAL[..], &[names::REDUCED, CONFIRMATION, CONFIRMED]].concat(),
+            // A former defect keeps its evidence, which the store lacks if it was imported.
+            Folder::Candidate(_) => vec![WITNESSES, REPORT_JSON, ISSUE],
+        };
         let fill = |path: &Path| {
             rendered::write(path, files, &optional)?;
             rendered::write(path, &BTreeMap::from([(RECORD.to_owned(), json(record))]), &[])

@@ -93,7 +93,8 @@ fn microseconds(seconds: f64) -> u64 {
 
 /// The head of the individual with this fingerprint.
 pub(super) fn encode(
-    (observation, fingerprint): (ObservationHead, u128),
+    observation: ObservationHead,
+    fingerprint: u128,
     climbed: Climbed,
     spent: Spent,
 ) -> postcard::Result<Vec<u8>> {
@@ -161,7 +162,7 @@ mod tests {
             };
             let behaviour = work.map(|work| Behaviour { work: Some([work, 3]), features: vec![1, 300] }).unwrap_or_default();
             let (climbed, spent) = (Climbed { work, reference: 2, behaviour }, Spent { core_seconds: 1.5, ..Spent::default() });
-            let bytes = encode((observation.clone(), fingerprint), climbed.clone(), spent).expect("a head");
+            let bytes = encode(observation.clone(), fingerprint, climbed.clone(), spent).expect("a head");
             prop_assert_eq!(decode(&bytes), Ok((FrameHead::Observation { spent, observation: Box::new(observation) }, climbed)));
         }
 

@@ -35,7 +35,7 @@ impl Recorder {
             self.traces.save(individual.id.0, trace)?;
         }
         self.work.insert(row.id, climbed.clone());
-        self.log.append_evaluation(evaluated, (row.trace_lines, self.has_ladder.then_some(climbed)), spent)?;
+        self.log.append_evaluation(evaluated, row.trace_lines, self.has_ladder.then_some(climbed), spent)?;
         self.write_rows(self.evaluations.position(), std::slice::from_ref(row))
     }
 
@@ -81,7 +81,7 @@ impl Recorder {
         if let Some(trace) = &evaluated.observation.trace {
             self.traces.save(evaluated.individual.id.0, trace)?;
         }
-        self.log.append_evaluation(evaluated, (lines, None), spent)?;
+        self.log.append_evaluation(evaluated, lines, None, spent)?;
         Ok(lines)
     }
 }
