@@ -199,6 +199,8 @@ impl Verb {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
 
     /// All verbs, also those below others.
@@ -214,8 +216,10 @@ mod tests {
             let mut examples = 0;
             for line in help.lines().filter(|line| !line.trim_start().starts_with('#')) {
                 let Some((_, call)) = line.split_once("mulstringfuzz ") else { continue };
-                let end = [" #", " | ", " > ", " < ", " && ", ")"].iter().filter_map(|end| call.find(end)).min();
-                let words = crate::support::shell::words(&call[..end.unwrap_or(call.len())]).expect("a shell reads it");
+                let ends = [" #", " | ", " > ", " < ", " && ", ")"].map(|end| call.find(end).unwrap_or(call.len()));
+                // An end within quotes is none.
+                let mut ends = BTreeSet::from(ends).into_iter();
+                let words = ends.find_map(|end| crate::support::shell::words(&call[..end])).expect("a shell reads it");
                 let read = CommandLine::command()
                     .try_get_matches_from(std::iter::once("mulstringfuzz".to_owned()).chain(words));
                 assert!(read.is_ok(), "{line}: {}", read.expect_err("an error"));

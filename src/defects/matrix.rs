@@ -325,7 +325,7 @@ mod tests {
         let matrix = of(Measure::Time);
         let cell = &matrix.rows[0].cells[0];
         assert_eq!((cell.result, matrix.internal_errors, cell.verdict), (INTERNAL_ERROR, 1, Verdict::Unclear));
-        assert!(cell.detail.starts_with("a rule is missing (src/matrix.rs:"), "{}", cell.detail);
+        assert!(cell.detail.starts_with("a rule is missing (src/defects/matrix.rs:"), "{}", cell.detail);
         let table = matrix.markdown();
         assert!(table.contains("| a | internal-error | - | - |"), "{table}");
         assert!(table.contains("\n1 run failed with an internal error in mulstringfuzz: please report it."), "{table}");

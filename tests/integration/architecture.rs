@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 /// All Rust files below `folder` but those of unit tests, sorted.
 fn rust_files(folder: &Path) -> Vec<PathBuf> {
-    let is_test = |path: &Path| path.file_name().is_some_and(|name| name == "tests.rs");
+    let is_test = |path: &Path| relative(&path.with_extension("")).split('/').any(|step| step == "tests");
     all_rust_files(folder).into_iter().filter(|path| !is_test(path)).collect()
 }
 
@@ -114,7 +114,8 @@ fn uses_from_below(parent: &[&str], file: &str) -> Vec<String> {
         let Some(own) = is_within(&own).then(|| place(&own)).flatten() else { continue };
         // An item of the parent may come from any of its modules.
         let is_below = |used: &&Vec<String>| is_within(used) && place(used).is_none_or(|used| used > own);
-        let is_allowed = |used: &&Vec<String>| used[0] == "compat";
+        // Another test has the rule for `compat`, which also uses the released paths.
+        let is_allowed = |used: &&Vec<String>| used[0] == "compat" || relative(&path).starts_with("compat");
         for used in used(&path).iter().filter(is_below).filter(|used| !is_allowed(used)) {
             wrong.push(format!("{} uses {}", relative(&path), used.join("::")));
         }

@@ -137,14 +137,17 @@ struct Kept {
     evaluated: BTreeSet<u128>,
     /// The individuals that have a folder.
     suspicions: BTreeSet<u32>,
+    folders: usize,
 }
 
 impl Kept {
     fn assert_grows(&mut self, root: &Path) {
         let suspicions = read_defects(root).expect("whole folders").iter().map(|it| it.record.id).collect();
-        let now = Kept { evaluated: evaluated(root), suspicions };
+        let folders = folders(root, names::CANDIDATES) + folders(root, names::DEFECTS);
+        let now = Kept { evaluated: evaluated(root), suspicions, folders };
         assert!(now.evaluated.is_superset(&self.evaluated), "an evaluation is lost");
         assert!(now.suspicions.is_superset(&self.suspicions), "a suspicion is lost");
+        assert!(now.folders >= self.folders, "a script was in two folders");
         *self = now;
     }
 }
