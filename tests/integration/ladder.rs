@@ -146,16 +146,19 @@ fn the_first_reference_that_answers_counts_and_a_wrong_model_is_noticed() {
     told(folder, "report run");
     let page = fs::read_to_string(run.join("report/report.html")).expect("a page");
     assert!(page.contains("# reference, small-models: sat") && page.contains("# reference, other: unsat"));
-    assert!(
-        page.contains("--reference mute --reference small-models --reference other")
-            && !page.contains("# reference, mute")
-    );
+    assert!(page.contains("further-references") && !page.contains("# reference, mute"));
+    let config: toml::Table = fs::read_to_string(run.join("config.toml")).expect("a file").parse().expect("TOML");
+    assert_eq!(config["further-references"], vec!["small-models", "other"].into());
 
     // Without an answer of a reference, the target stays at the first step.
     told(folder, &format!("fuzz {common} --reference mute -o alone"));
     assert_eq!(fs::read_dir(folder.join("alone/candidates")).expect("a folder").count(), 0);
-    for refused in ["--reference small-models", "--reference mute --reference other --no-ladder"] {
-        assert_eq!(program(folder, &format!("fuzz {common} {refused} -o refused")).status.code(), Some(2), "{refused}");
+    for (refused, why) in [
+        ("--reference small-models", "cannot say unsat"),
+        ("--reference mute --reference other --no-ladder", "several"),
+    ] {
+        let output = program(folder, &format!("fuzz {common} {refused} -o refused"));
+        assert!(output.status.code() == Some(2) && String::from_utf8_lossy(&output.stderr).contains(why), "{output:?}");
     }
 }
 

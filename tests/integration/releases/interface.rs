@@ -61,7 +61,7 @@ fn interface(folder: &Path) -> Interface {
     lines
 }
 
-/// The name of a file without what chance decides: its number, and which run, hunt or triage has it. None of files that only
+/// The name of a file without what chance decides: its number or hash, and which run, hunt or triage has it. None of files that only
 /// this program reads, and of the folders whose contents are chance.
 fn public_name(path: &str) -> Option<String> {
     let steps: Vec<&str> = path.split('/').collect();
@@ -71,6 +71,9 @@ fn public_name(path: &str) -> Option<String> {
         || BY_CHANCE.contains(&steps[0])
     {
         return None;
+    }
+    if let ["exported", name] = steps[..] {
+        return Some(format!("exported/fuzz-HASH.{}", name.strip_prefix("fuzz-")?.split_once('.')?.1));
     }
     let last = |name: &str| steps.iter().rposition(|step| *step == name);
     let (kind, rest) = match (last("hunt"), last("triage"), &steps[..]) {

@@ -172,8 +172,12 @@ fn a_replay_does_not_depend_on_what_is_bred_today() {
         }
         let rows = left.read("paper/evaluations.csv");
         fs::write(left.path("paper/evaluations.csv"), rows.replacen(",timeout,", ",unsat,", 1)).expect("writable");
-        let refused = left.run("fuzz --replay paper --out changed");
-        assert!(String::from_utf8_lossy(&refused.stderr).contains("is not as in the log"), "{refused:?}");
+        let replay = left.run("fuzz --replay paper --out changed");
+        // A run that has all its scripts is repeated from its log, and then compared.
+        let has_scripts = left.path("paper/format").exists();
+        let (said, words) =
+            if has_scripts { (&replay.stdout, "NOT those of paper") } else { (&replay.stderr, "is not as in the log") };
+        assert!(String::from_utf8_lossy(said).contains(words), "{replay:?}");
     }
 }
 
