@@ -13,6 +13,7 @@ use crate::commands::exit::Status;
 use crate::compat::convert;
 use crate::compat::run::variant::Variant;
 use crate::fuzzing::config::{CoverageMode, Mutators, Rescore};
+use crate::fuzzing::search;
 use crate::solvers::evaluate::Fusion;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::trace::TraceLines;
@@ -81,7 +82,8 @@ macro_rules! from_shared_fields {
 impl FromArgMatches for FuzzArgs {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
         let it = Arguments::from_arg_matches(matches)?;
-        if it.reference.len() > 1 || it.ladder || it.no_ladder || it.variant.is_some_and(|it| it.needs_ladder()) {
+        if it.reference.len() > 1 || it.ladder || it.no_ladder || it.variant.is_some_and(search::Variant::needs_ladder)
+        {
             let why =
                 "FuzzArgs cannot hold several references, --ladder, --no-ladder or this variant: use CommandLine\n";
             return Err(clap::Error::raw(ErrorKind::InvalidValue, why));

@@ -94,17 +94,17 @@ impl<'a> Overview<'a> {
 
     /// How many tasks are in this phase.
     pub fn count(&self, phase: Phase) -> usize {
-        self.ask(|it| it.count(phase))
+        self.of_arm(&engine::Arm::named(String::new())).count(phase)
     }
 
     /// In how many run directories a process works.
     pub fn running(&self) -> usize {
-        self.ask(|it| it.running())
+        self.of_arm(&engine::Arm::named(String::new())).running()
     }
 
     /// The time until all is finished, if as many processes go on as work now; `None` if that cannot be told.
     pub fn left(&self) -> Option<Duration> {
-        self.ask(|it| it.left())
+        self.of_arm(&engine::Arm::named(String::new())).left()
     }
 
     /// Whether all tasks are finished.
@@ -124,10 +124,9 @@ impl<'a> Overview<'a> {
         engine::Overview { tasks: tasks.collect(), fraction: self.fraction }
     }
 
-    /// The answer to a question that does not depend on which the tasks are.
-    fn ask<T>(&self, question: impl FnOnce(&engine::Overview<'_>) -> T) -> T {
-        let arm = &engine::Arm::named(String::new());
-        question(&self.of_tasks(std::iter::repeat(engine::Task { index: 0, arm, defect: None, repeat: 1 })))
+    /// The same as if all tasks were of one arm, for questions that do not depend on which the tasks are.
+    fn of_arm<'t>(&self, arm: &'t engine::Arm) -> engine::Overview<'t> {
+        self.of_tasks(std::iter::repeat(engine::Task { index: 0, arm, defect: None, repeat: 1 }))
     }
 }
 

@@ -26,7 +26,7 @@ pub(super) struct TargetRun {
 }
 
 /// How one run of the ladder is limited and observed.
-#[derive(Default)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct Step<'a> {
     /// CPU time.
     pub(super) limit: Duration,

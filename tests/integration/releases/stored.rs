@@ -201,7 +201,12 @@ fn a_run_that_was_killed_resumes_and_replays() {
             left.kill(run);
             left.breed_others(run);
             let replayed = left.printed_json(&format!("fuzz --replay {run} --out replay-{number}"));
-            assert_eq!(replayed["evaluations"], cells(&left.read(&format!("{run}/evaluations.csv"))).len(), "{run}");
+            // A run that has all its scripts is repeated up to its last finished generation. Older ones are taken over whole.
+            let (is_repeated, finished) =
+                (left.path(run).join("format").exists(), cells(&left.read(&format!("{run}/generations.csv"))).len());
+            let mut rows = cells(&left.read(&format!("{run}/evaluations.csv")));
+            rows.retain(|row| !is_repeated || row["generation"].parse::<usize>().expect("a number") < finished);
+            assert_eq!(replayed["evaluations"], rows.len(), "{run}");
             // Without its checkpoint, such a run may have kept no script at all.
             let has_scripts = left.path(run).join("checkpoint").exists();
             assert!(!has_scripts || replayed["population"].as_u64() > Some(0), "{run}: {replayed}");
