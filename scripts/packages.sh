@@ -41,7 +41,7 @@ install_crate() {
     cargo package --locked --allow-dirty --no-verify --package mulstringfuzz --target-dir "$scratch/target"
     at_most 3 "$scratch/target/package/${source##*/}.crate"
     tar -xzf "$scratch/target/package/${source##*/}.crate" -C "$scratch"
-    (cd "$source" && cargo install --locked --path . --root "$home" --target-dir "$scratch/target")
+    (cd "$source" && time cargo install --locked --path . --root "$home" --target-dir "$scratch/target")
     rm -r "$source" "$scratch/target"
 }
 
