@@ -114,7 +114,7 @@ impl Defect {
         out
     }
 
-    /// The report in Markdown of what this triage found out; `evidence` is the confirmed defect's own ([`crate::defects::oracle::evidence`]), if it is confirmed.
+    /// The report in Markdown of what this triage found out; `evidence` is the confirmed defect's own (`oracle::evidence`), if it is confirmed.
     pub fn markdown(&self, evidence: Option<&str>) -> String {
         let mut out = match evidence {
             Some(evidence) => format!("{}\n", evidence.trim_end()),

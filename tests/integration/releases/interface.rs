@@ -42,7 +42,8 @@ fn interface(folder: &Path) -> Interface {
             lines.insert(format!("file {name}"));
             match file.extension().and_then(|extension| extension.to_str()) {
                 Some("json") => keys(&format!("key {name} "), &serde_json::from_str(&text()).expect(path), &mut lines),
-                Some("jsonl") if !path.ends_with("log.jsonl") => {
+                // Every release that has a defect store says that its lines may change with the format.
+                Some("jsonl") if !path.ends_with("log.jsonl") && !path.ends_with("defects.jsonl") => {
                     for line in text().lines() {
                         keys(&format!("key {name} "), &serde_json::from_str(line).expect(path), &mut lines);
                     }
