@@ -131,7 +131,7 @@ impl Script {
     }
 
     /// Replaces each term of the assertions for which `by` has another.
-    pub(crate) fn substitute_in_assertions(&mut self, by: impl Fn(TermId) -> Option<TermId>) {
+    pub fn substitute_in_assertions(&mut self, by: impl Fn(TermId) -> Option<TermId>) {
         for command in &mut self.commands {
             if let Command::Assert(root) = command {
                 *root = self.terms.substitute(*root, |_, term| by(term));
