@@ -46,7 +46,7 @@ fn options_that_steered_the_released_search_keep_it() {
         assert_eq!(folder.json(&format!("{fuzz} {options} --out {out}"))["variant"], variant, "{options}");
     }
     folder.write("typo.toml", "seed = 1\nvariant = 'wrok'\n");
-    has(&folder.ends(2, "fuzz --config typo.toml"), &["typo.toml: line 2", "wrok", "work, "]);
+    has(&folder.ends(2, "fuzz --config typo.toml"), &["typo.toml", "at line 2", "wrok", "work, "]);
 }
 
 #[test]
@@ -78,8 +78,10 @@ fn a_comparison_runs_each_search_once_and_takes_further_repeats() {
     folder.write("searches.toml", format!("title = 'Searches'\nplants = []\nscale.tiny = {{ {scale} }}"));
     let run = "experiment run searches.toml --scale tiny --out out";
     has(&folder.run(run), &["`stringfuzz --ladder`", " of 1 |"]);
-    let said = folder.run(&format!("{run} --repeats 2"));
-    assert!(said.contains("smallest, run 2") && !said.contains("run 1"), "{said}");
+    let log = |repeat: &str| folder.read(&format!("out/unplanted/smallest-{repeat}/run/log.jsonl"));
+    let first = log("001");
+    has(&folder.run(&format!("{run} --repeats 2")), &["2 of 4 runs finished", " of 2 |"]);
+    assert!(log("001") == first && log("002") != first, "only the second repeat is run");
 }
 
 #[test]
