@@ -10,7 +10,8 @@ use crate::solvers::solver::process::{Command, Fork, Interrupt, Limits, NotServe
 
 /// A server costs about two runs to start, so it is started for the third run of its kind.
 const RUNS_BEFORE_SERVER: u32 = 2;
-/// Kinds of run that are remembered, and so servers that live, for each lane. The least recently used one goes first.
+/// Kinds of run with a server for each lane, and as many without. The least recently used one goes first, but never a server for
+/// a kind without: scripts with random options would leave no server alive.
 const MOST_KINDS: usize = 8;
 /// Servers of all solvers together, for each lane: each holds a copy of its solver's code, up to some 70 MB.
 const MOST_SERVERS: usize = 16;
@@ -51,13 +52,32 @@ impl Forking {
 
     /// Runs a task in a child, and starts its server at once if there is none: for the check at the start.
     pub(super) fn fork_now(&self, task: &Task<'_>, limits: &Limits, interrupt: &Interrupt) -> Result<Run, NotServed> {
-        self.fork(task, 0, limits, interrupt)?.ok_or(NotServed::Ended)
+        self.fork(task, self.header_of(task), 0, limits, interrupt)?.ok_or(NotServed::Ended)
+    }
+
+    fn header_of<'a>(&self, task: &Task<'a>) -> Option<&'a str> {
+        self.warm_up.and_then(|_| header(task.script))
+    }
+
+    /// A header without a server is read by a child of the server that has read nothing. That still saves the solver's loading.
+    fn fork_if_served(
+        &self,
+        task: &Task<'_>,
+        limits: &Limits,
+        interrupt: &Interrupt,
+    ) -> Result<Option<Run>, NotServed> {
+        let header = self.header_of(task);
+        match self.fork(task, header, RUNS_BEFORE_SERVER, limits, interrupt)? {
+            None if header.is_some() => self.fork(task, None, RUNS_BEFORE_SERVER, limits, interrupt),
+            run => Ok(run),
+        }
     }
 
     /// Runs a task in a child; `None` if its kind has had fewer than `patience` runs, or can have no server.
     fn fork(
         &self,
         task: &Task<'_>,
+        header: Option<&str>,
         patience: u32,
         limits: &Limits,
         interrupt: &Interrupt,
@@ -65,7 +85,7 @@ impl Forking {
         let kind = Kind {
             arguments: task.command.arguments.clone(),
             environment: task.command.environment.clone(),
-            header: self.warm_up.and_then(|_| header(task.script)).map(str::to_owned),
+            header: header.map(str::to_owned),
             lane: lane(),
         };
         let shared = self.state_of(&kind);
@@ -93,9 +113,7 @@ impl Forking {
         let mut kinds = self.kinds.lock().unwrap_or_else(PoisonError::into_inner);
         let known = kinds.iter().rposition(|(other, _)| other == kind).map(|place| kinds.remove(place));
         let entry = known.unwrap_or_else(|| (kind.clone(), Arc::new(Mutex::new(State::Waiting(0)))));
-        if kinds.len() >= MOST_KINDS * *LANES {
-            kinds.remove(0);
-        }
+        make_room(&mut kinds, false);
         let state = Arc::clone(&entry.1);
         kinds.push(entry);
         state
@@ -116,8 +134,11 @@ impl Forking {
                 *runs += 1;
                 return Ok(None);
             }
-            State::Waiting(_) if patience > 0 && Server::living() >= MOST_SERVERS * *LANES => return Ok(None),
             State::Waiting(_) => {}
+        }
+        make_room(&mut self.kinds.lock().unwrap_or_else(PoisonError::into_inner), true);
+        if patience > 0 && Server::living() >= MOST_SERVERS * *LANES {
+            return Ok(None);
         }
         let warm_up = kind.header.as_deref().zip(self.warm_up);
         let preamble = warm_up.map(|(header, warm_up)| warm_up.preamble(header)).unwrap_or_default();
@@ -146,7 +167,7 @@ impl Executor for Forking {
     fn execute(&self, task: Task<'_>, limits: &Limits, interrupt: &Interrupt) -> Result<Run, ProcessError> {
         let Command { inherited, graceful, observer, .. } = &task.command;
         if inherited.is_empty() && graceful.is_none() && observer.is_none() {
-            match self.fork(&task, RUNS_BEFORE_SERVER, limits, interrupt) {
+            match self.fork_if_served(&task, limits, interrupt) {
                 Ok(Some(run)) => return Ok(run),
                 Ok(None) => {}
                 Err(why) => tracing::info!(%why, "a fork server failed: this run is a new process"),
@@ -157,6 +178,17 @@ impl Executor for Forking {
 
     fn forks(&self) -> bool {
         true
+    }
+}
+
+/// Drops the oldest of the kinds with a server, or of those without, if there is no room for another.
+fn make_room(kinds: &mut Vec<(Kind, Arc<Mutex<State>>)>, has_server: bool) {
+    // One that is locked is in use.
+    let is_such =
+        |state: &Mutex<State>| state.try_lock().is_ok_and(|it| matches!(*it, State::Serving(_)) == has_server);
+    let places: Vec<usize> = (0..kinds.len()).filter(|&place| is_such(&kinds[place].1)).collect();
+    if places.len() >= MOST_KINDS * *LANES {
+        kinds.remove(places[0]);
     }
 }
 
