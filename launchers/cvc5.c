@@ -98,7 +98,7 @@ static const char *const short_options[][2] = {
 };
 /* They are the command's own work. */
 static const char *const refused[] = {
-    "dump-",      "stats",       "help",        "show-config",    "show-trace-tags",
+    "dump-",      "stats",       "help-",       "show-config",    "show-trace-tags",
     "copyright",  "interactive", "early-exit",  "segv-spin",      "force-no-limit-cpu-while-dump",
 };
 
@@ -155,6 +155,13 @@ static bool read_option(Cvc5 *solver, char *word, const char *next) {
     /* Not the word behind it, `-modified`, which says how the package was built. */
     const char *version = cvc5_get_version(solver);
     printf("This is cvc5 version %.*s\n", (int)strcspn(version, "-"), version);
+    exit(0);
+  }
+  if (!strcmp(name, "help")) {
+    size_t count;
+    const char **names = cvc5_get_option_names(solver, &count);
+    puts("usage: cvc5 [options] file\n\nThe library has these options, and no description of them:");
+    for (size_t i = 0; i < count; i++) printf("  --%s\n", names[i]);
     exit(0);
   }
   if (!strcmp(name, "verbose") || !strcmp(name, "quiet")) {

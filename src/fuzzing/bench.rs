@@ -5,15 +5,19 @@ use std::time::Duration;
 use crate::defects::oracle::performance::ConfirmSettings;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::store::{Examine, Session, Solvers};
-use crate::fuzzing::campaign::{Examiner, Source, swarm};
+use crate::fuzzing::campaign::{Examiner, Source};
 use crate::fuzzing::config::{RunConfig, Screening};
 use crate::fuzzing::screen::{Account, Ladder, Rungs};
-use crate::smt::generator::graded;
+use crate::fuzzing::vocabulary::Answers;
+use crate::smt::generator::general::{General, parts};
+use crate::smt::generator::{Generator, Swarm, logic_of};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::{Individual, Observation, Screened};
 use crate::solvers::evaluate::{Evaluate, EvaluateError, Evaluator, Fusion, Instrumented, Observe};
+use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::provision::{ProvisionError, probe};
+use crate::support::failure::SolverUnusable;
 use crate::support::random::rng_for;
 
 /// Scripts on which the ladder is calibrated. They are the same for every seed.
@@ -60,19 +64,48 @@ impl Bench {
         Ok(Bench { evaluator, session, screening: None, account: Account::default() })
     }
 
+    /// The general generator for the parts that the run's generator names, with what its solvers accept.
+    pub(crate) fn general(
+        &self,
+        config: &RunConfig,
+        answers: &mut Answers,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<General> {
+        let (parts, session) = (parts::of(&config.generator), &self.session);
+        if parts.is_empty() || !config.ladder {
+            return Ok(General::default());
+        }
+        let target = session.target.screening(interrupt).solver();
+        let solvers = [target, session.references.screening(interrupt).first().unwrap_or(target)];
+        let shared = answers.vocabulary(solvers, &session.fragment, &parts, interrupt)?;
+        let general = General::new(&shared, &parts, &session.fragment);
+        anyhow::ensure!(!interrupt.is_set(), EvaluateError::Interrupted);
+        let [target, reference] = solvers.map(Solver::label);
+        let generator = &config.generator;
+        anyhow::ensure!(
+            !general.families.is_empty(),
+            SolverUnusable(format!(
+                "{target} and {reference} do not both read the scripts of --generator {generator}: choose another, such as all"
+            ))
+        );
+        Ok(general)
+    }
+
     /// The screening of a new run with a ladder, whose earlier runs have tried so many small scripts.
     pub(crate) fn calibrated(
         &self,
         config: &RunConfig,
+        general: &General,
         small_skipped: u16,
         interrupt: &Interrupt,
     ) -> Result<Screening, EvaluateError> {
-        let swarm = swarm(&config.generator, &self.session.fragment, 0);
+        let swarm = logic_of(&config.generator).map(|_| Swarm::new(&self.session.fragment, 0));
+        let fresh = swarm.as_ref().map_or(general as &dyn Generator, |swarm| swarm);
         let scripts: Vec<Script> =
-            (0..CALIBRATION_SCRIPTS).map(|slot| swarm.generate(&mut rng_for(0, 0, slot))).collect();
+            (0..CALIBRATION_SCRIPTS).map(|slot| fresh.generate(&mut rng_for(0, 0, slot))).collect();
         let (target, references) =
             (self.session.target.screening(interrupt).solver(), self.session.references.screening(interrupt));
-        let (variant, scheduled) = (config.variant, graded::is_scheduled(&config.generator));
+        let (variant, scheduled) = (config.variant, parts::is_scheduled(&config.generator));
         let ranks_by_difference = !variant.ignores_reference() && !variant.screens();
         Ok(Screening {
             small_slots: if scheduled { 0 } else { self.small_slots(config) },

@@ -48,7 +48,7 @@ pub use error::CampaignError;
 pub use examination::grace;
 pub(crate) use extensions::Extensions;
 pub use feedback::{Feedback, Sample};
-pub(crate) use generators::{Generators, fragment_of, swarm};
+pub(crate) use generators::{Generators, fragment_of};
 pub use monitor::{Doing, Monitor, Progress, Quiet};
 pub use result::Report;
 pub(crate) use run::Campaign;

@@ -29,7 +29,7 @@ use crate::defects::reports::Conditions;
 use crate::defects::store::Setting;
 use crate::fuzzing::screen::Rungs;
 use crate::fuzzing::search::Variant;
-use crate::smt::generator::{self, graded};
+use crate::smt::generator::{self, general::parts};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::solvers::evaluate::Fusion;
 use crate::solvers::trace::TraceLines;
@@ -203,7 +203,7 @@ impl RunConfig {
         if variant.needs_ladder() {
             ensure!(self.ladder, "--variant {variant} needs the ladder of limits: leave out --no-ladder");
             ensure!(
-                !graded::is_scheduled(generator),
+                !parts::is_scheduled(generator),
                 "--generator {generator} makes all scripts itself: leave out --variant {variant}"
             );
         }
@@ -220,7 +220,7 @@ impl RunConfig {
             self.ladder || generator::logic_of(generator).is_some(),
             "--generator {generator} needs the variant diverse without --no-ladder"
         );
-        ensure!(generator != graded::SEEDS || self.seeds.is_some(), "--generator seeds needs --seeds");
+        ensure!(generator != parts::SEEDS || self.seeds.is_some(), "--generator seeds needs --seeds");
         ensure!(
             self.added.objectives.is_empty() || variant.breeds_by_objectives(),
             "this variant or generator does not breed by objectives, so it cannot take further ones: use the default of both"
@@ -287,10 +287,10 @@ impl RunConfig {
 
 fn known_generator(name: Option<String>) -> Result<String, ConfigError> {
     let Some(name) = name else { return Ok(generator::STRINGS.to_owned()) };
-    if graded::generator_names().contains(&name.as_str()) {
+    if parts::generator_names().contains(&name.as_str()) {
         return Ok(name);
     }
-    Err(ConfigError::Generator { known: graded::generator_names().join(", "), got: name })
+    Err(ConfigError::Generator { known: parts::generator_names().join(", "), got: name })
 }
 
 fn fraction(key: &'static str, value: f64) -> Result<f64, ConfigError> {

@@ -15,8 +15,10 @@ pub(crate) use rungs::Rungs;
 use target::TargetRun;
 
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::caveats::is_beyond_judgement;
 use crate::defects::oracle::prover::Question;
 use crate::defects::oracle::references::References;
+use crate::defects::oracle::suspicion::Suspicion;
 use crate::solvers::evaluate::behaviour::{Behaviour, is_trivial, work_of};
 use crate::solvers::evaluate::individual::{Individual, Observation, Screened, Timed};
 use crate::solvers::evaluate::runtime::is_valid;
@@ -87,11 +89,16 @@ impl Ladder<'_> {
         if run.timed.answer == Answer::Timeout && run.work.is_some() && run.timed.cpu_seconds < too_short {
             (of_earlier_run, run) = (run.timed.cpu_seconds, within(None)?);
         }
+        let is_open = is_beyond_judgement(&individual.script);
+        if is_open && matches!(run.timed.answer, Answer::InvalidModel(_)) {
+            run.timed.answer = Answer::Sat;
+        }
         // All of generation 0, so that a reference which refuses everything is noticed.
         let wants_reference = match run.timed.answer {
             Answer::Timeout | Answer::MemoryOut => !is_known,
             _ if individual.generation == 0 => true,
             Answer::Unknown(_) => self.has_versions && !is_known,
+            _ if is_open => false,
             Answer::Sat => !run.model_holds,
             Answer::Unsat => individual.fingerprint.is_multiple_of(UNSAT_ONE_IN),
             _ => false,
@@ -103,7 +110,11 @@ impl Ladder<'_> {
             Default::default()
         };
         let referred = referred.or_else(|| wants_reference.then(|| self.refer(individual, interrupt)));
-        let (answered_by, reference, of_references) = referred.transpose()?.unwrap_or((0, Timed::skipped(), 0.0));
+        let (answered_by, mut reference, of_references) = referred.transpose()?.unwrap_or((0, Timed::skipped(), 0.0));
+        // Tables and pages show each such pair of answers as a wrong one.
+        if is_open && Suspicion::of(&run.timed.answer, &reference.answer) == Some(Suspicion::Contradiction) {
+            reference = Timed::skipped();
+        }
         let is_given_up = run.timed.answer == Answer::Timeout && !reference.answer.is_solved();
         let Observed { coverage, trace, cpu_seconds: observed } = if is_valid(&run.timed) && !is_given_up {
             self.observe.run(&individual.script, self.target, interrupt)?

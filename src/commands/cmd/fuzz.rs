@@ -92,7 +92,7 @@ pub(crate) struct Arguments {
     pub(crate) variant: Option<Variant>,
     /// The theory of fresh scripts. all shares the budget among all theories; seeds only mutates --seeds
     /// [default: strings]
-    #[arg(long, value_name = "NAME", value_parser = clap::builder::PossibleValuesParser::new(generator::graded::generator_names()), help_heading = SEARCH)]
+    #[arg(long, value_name = "NAME", value_parser = clap::builder::PossibleValuesParser::new(generator::general::parts::generator_names()), help_heading = SEARCH)]
     pub(crate) generator: Option<String>,
     /// Start with this script, or with those below this folder; - is standard input
     #[arg(long, short = 'i', value_name = "DIR", help_heading = SEARCH)]

@@ -9,6 +9,7 @@ use crate::fuzzing::campaign::{
 };
 use crate::fuzzing::record::format::LineTable;
 use crate::fuzzing::record::{Checkpoint, ObservationLog, Recorder};
+use crate::smt::generator::general::General;
 use crate::smt::generator::{Generator, Grammar};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
@@ -93,13 +94,15 @@ impl Setup<'_> {
             Source::Replay(log) => engine::Source::Replay(log),
         };
         let extensions = &Extensions::default();
+        let general = &General::unasked(&config.generator, self.fragment);
         let setup = convert!(
             EngineSetup,
             self,
             [fragment, fresh, grammar, dialect, seeds, lines, similarity, reserve, pool, interrupt, monitor],
             config,
             source,
-            extensions
+            extensions,
+            general
         );
         work(setup, recorder)
     }

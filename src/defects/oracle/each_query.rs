@@ -4,6 +4,7 @@
 use std::time::Duration;
 
 use super::OracleError;
+use super::caveats::Caveat;
 use super::correctness::{Finding, Kind, Truth, judge};
 use super::model::{asking_for_model, without_own_options};
 use super::prover::Prover;
@@ -46,6 +47,19 @@ impl Judge<'_> {
         said: &[Testimony],
     ) -> Result<(Vec<Accusation>, f64), OracleError> {
         let findings = judge(truth, script.logic().as_ref().map(|logic| logic.as_str()), said);
+        let mixes_families = self.provers.iter().any(|it| it.family() != self.provers[0].family());
+        let excuses = |caveat: &Caveat| match caveat {
+            Caveat::Recursion(_) | Caveat::Objective => true,
+            // Solvers by other authors may define it otherwise.
+            Caveat::Extension(_) => {
+                mixes_families && findings.iter().all(|it| matches!(it.kind, Kind::Crash | Kind::Disagreement))
+            }
+            Caveat::Partial(_) => false,
+        };
+        if Caveat::all_of(script).iter().any(excuses) {
+            let crashes = findings.into_iter().filter(|finding| finding.kind == Kind::Crash);
+            return Ok((crashes.map(|finding| Accusation { finding, query: None, alone: None }).collect(), 0.0));
+        }
         let is_proved = truth == Truth::Satisfied || said.iter().any(|it| it.verdict == ModelVerdict::Satisfies);
         let (mut all, mut seconds) = (Vec::<Accusation>::new(), 0.0);
         for query in if is_proved { Vec::new() } else { doubtful(script, said) } {

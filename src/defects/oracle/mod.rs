@@ -2,11 +2,13 @@
 //! solvers are wrong.
 
 pub mod candidate;
+pub(crate) mod caveats;
 pub mod correctness;
 pub(crate) mod evidence;
 pub mod machine;
 pub mod model;
 pub(crate) mod model_search;
+pub(crate) mod needs;
 pub mod performance;
 pub mod profile;
 pub mod prover;

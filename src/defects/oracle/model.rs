@@ -99,7 +99,7 @@ fn is_option_of_meaning(command: &Command) -> bool {
 }
 
 /// Whether a command sets an option of a solver that may change its answers or its speed.
-fn is_option_of_solver(command: &Command) -> bool {
+pub(super) fn is_option_of_solver(command: &Command) -> bool {
     matches!(command, Command::Other(text) if text.as_str().starts_with("(set-option")
         && !OPTIONS_OF_OUTPUT.iter().any(|option| text.as_str().contains(option)))
 }

@@ -14,6 +14,7 @@ pub use ledger::{RunRow, Step};
 
 use super::OracleError;
 use super::candidate::{Failing, REFERENCE_SHARE, failing, is_quick};
+use super::caveats::is_beyond_judgement;
 use super::profile::{PROFILE_SEEDS, SeedProfile};
 use super::prover::{Prover, Question};
 use super::verification::{Contradiction, Verification, Verified, Verifiers};
@@ -179,7 +180,12 @@ impl Confirmation<'_> {
         interrupt: &Interrupt,
     ) -> Result<Verdict, OracleError> {
         let ledger = Ledger::new(known, on_run);
-        match self.evidence(script, seed_limit, &ledger, interrupt)? {
+        let mut evidence = self.evidence(script, seed_limit, &ledger, interrupt)?;
+        if is_beyond_judgement(script) {
+            let (Ok(Confirmed { contradictions, .. }) | Err((_, contradictions))) = &mut evidence;
+            contradictions.clear();
+        }
+        match evidence {
             Ok(mut confirmed) => {
                 confirmed.runs = ledger.into_runs();
                 Ok(Verdict::Confirmed(Box::new(confirmed)))

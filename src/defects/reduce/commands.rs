@@ -4,6 +4,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::edit::{Draft, Edit};
 use super::search::{Search, Stop};
+use crate::defects::oracle::needs::Need;
 use crate::smt::operator::declarations;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::symbol::Symbol;
@@ -47,6 +48,16 @@ impl Search<'_> {
         let edits: Vec<Edit> =
             commands.filter(|(_, command)| droppable(command)).map(|(index, _)| Edit::Drop(index)).rev().collect();
         self.make(&draft, &edits).map(|_| ())
+    }
+
+    /// Replaces what cannot just be dropped: a tactic, assumptions, and a recursive definition.
+    pub(super) fn simplify_commands(&mut self) -> Result<(), Stop> {
+        for need in Need::all_of(self.best()) {
+            if matches!(need, Need::Tactic(_) | Need::Assumptions | Need::Recursion) {
+                self.first([need.removed_from(self.best())])?;
+            }
+        }
+        Ok(())
     }
 
     fn narrow(&mut self, groups: Vec<Group>) -> Result<(), Stop> {

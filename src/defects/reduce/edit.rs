@@ -93,7 +93,23 @@ impl Draft {
             }
         }
         declarations::drop_unused(&mut script);
+        declare_before_definitions(&mut script);
         script
+    }
+}
+
+/// An edit may give a recursive definition a variable that is declared after it.
+fn declare_before_definitions(script: &mut Script) {
+    let Some(start) = script.commands.iter().position(|it| matches!(it, Command::DefineRecursive(_))) else { return };
+    for place in start..script.commands.len() {
+        let Command::Declare(declaration) = &script.commands[place] else { continue };
+        let uses_it = |command: &Command| {
+            matches!(command, Command::DefineRecursive(_))
+                && declarations::symbols_under(script, command.terms().into_iter()).contains(&declaration.name)
+        };
+        if let Some(first) = script.commands[..place].iter().position(uses_it) {
+            script.commands[first..=place].rotate_right(1);
+        }
     }
 }
 

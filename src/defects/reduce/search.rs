@@ -10,6 +10,7 @@ use super::Plan;
 use super::property::{Judgement, Property, Rigour};
 use super::size::Size;
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::caveats::has_open_answer;
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::script::Script;
@@ -156,7 +157,8 @@ impl<'a> Search<'a> {
     /// [`Stop`]
     pub fn attempt(&mut self, candidate: Script) -> Result<bool, Stop> {
         let size = Size::of(&candidate, self.dialect);
-        if size >= self.size {
+        // A recursion that no longer ends would make another defect, or none.
+        if size >= self.size || (has_open_answer(&candidate) && !has_open_answer(&self.best)) {
             return Ok(false);
         }
         let verdict = self.look(&candidate)?;

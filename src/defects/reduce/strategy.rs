@@ -80,6 +80,7 @@ impl Search<'_> {
     fn by_levels(&mut self, freedom: Freedom) -> Result<(), Stop> {
         self.narrow_assertions()?;
         self.drop_commands(freedom.keep_logic)?;
+        self.simplify_commands()?;
         self.milestone()?;
         // What a milestone refuted is known not to hold, and other ways are found in the next round.
         loop {

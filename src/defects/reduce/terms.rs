@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use super::edit::{Draft, Edit, takes_any_number};
 use super::search::{Search, Stop};
 use crate::smt::semantics::value::BitVector;
-use crate::smt::smtlib::script::Script;
+use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::signature::table;
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{Head, LiteralKind, TermId};
@@ -92,10 +92,12 @@ impl Search<'_> {
     }
 }
 
-/// The subterms of all assertions, by their distance from the root that is nearest.
+/// The subterms of all assertions and recursive definitions, by their distance from the root that is nearest.
 pub fn levels(script: &Script) -> Vec<Vec<TermId>> {
     let mut seen = vec![false; script.terms.len()];
-    let mut queue: VecDeque<(TermId, usize)> = script.assertions().map(|root| (root, 0)).collect();
+    let recursive = script.commands.iter().filter(|it| matches!(it, Command::DefineRecursive(_)));
+    let roots = script.assertions().chain(recursive.flat_map(Command::terms));
+    let mut queue: VecDeque<(TermId, usize)> = roots.map(|root| (root, 0)).collect();
     let mut levels: Vec<Vec<TermId>> = Vec::new();
     while let Some((term, level)) = queue.pop_front() {
         if std::mem::replace(&mut seen[term.0 as usize], true) {

@@ -6,6 +6,7 @@ use std::fmt::{self, Write};
 use serde::{Deserialize, Serialize};
 
 use crate::defects::explain::Location;
+use crate::defects::oracle::needs::Need;
 use crate::support::markdown::{cell, code, fenced, plain};
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -15,6 +16,12 @@ pub(crate) struct CauseReport {
     pub(crate) summary: String,
     /// The operators that its witnesses need.
     pub(crate) operators: BTreeSet<String>,
+    /// The commands that they need.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) needs: BTreeSet<Need>,
+    /// Sentences on what the reported script leaves open.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) caveats: Vec<String>,
     pub(crate) missing_rewrite: bool,
     /// Whether the reference is slow too where it cannot apply that rewrite.
     pub(crate) sufficient: bool,
@@ -61,6 +68,9 @@ impl CauseReport {
             ),
             () => format!("The script needs {summary} to fail."),
         };
+        if !self.caveats.is_empty() {
+            let _ = write!(cause, "\n\n{}", self.caveats.join(" "));
+        }
         if let Some(culprit) = &self.culprit {
             let _ = write!(cause, "\n\nBisection: {}.", plain(&culprit.to_string()));
         }

@@ -17,6 +17,7 @@ impl From<&CauseReport> for Signature {
     fn from(cause: &CauseReport) -> Self {
         Signature {
             operators: cause.operators.clone(),
+            needs: cause.needs.clone(),
             known_limit: cause.known_limit,
             theory: cause.theory.clone(),
             ..Signature::default()

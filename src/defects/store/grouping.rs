@@ -1,18 +1,13 @@
 //! Which candidates share a cause. This is a function of the stored facts: it runs no solver, and a new witness can correct it.
 
+mod guess;
+
 use std::collections::BTreeMap;
 
 use super::entry::Entry;
-use super::signature::{Signature, is_specific, listed};
-use crate::defects::explain::stacks::likeness;
-use crate::defects::reports::{Certainty, Joined};
-
-/// Two witnesses whose sampled stacks are at least so alike are stuck in the same code.
-const ALIKE: f64 = 0.5;
-/// Below this they are stuck in different code.
-const UNLIKE: f64 = 0.3;
-/// [`ALIKE`] for two that share no operator.
-const VERY_ALIKE: f64 = 0.6;
+use super::signature::{Signature, listed};
+use crate::defects::reports::{Certainty, Culprit, Joined};
+use guess::{ALIKE, Pair};
 
 /// Why a candidate belongs to a cause, from the weakest reason to the strongest.
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
@@ -58,73 +53,29 @@ impl Cause {
         self.witnesses.iter().chain(&self.attributed).copied()
     }
 
-    /// `rewrites` is the number of causes that are missing rewrites.
+    /// Two scripts share a cause if the same intervention cures both: a commit, else a rewrite, else the removal of commands and
+    /// operators. `rewrites` is the number of causes that are missing rewrites.
     fn link(&self, entry: &Entry, entries: &[Entry], rewrites: usize) -> Option<Link> {
-        let witnesses = || self.witnesses.iter().map(|&(id, _)| &entries[id]);
-        let by_pattern = || {
-            let mut patterns = witnesses().filter_map(|witness| witness.pattern.as_ref());
-            patterns.any(|(_, pattern)| pattern.occurs(entry.script())).then_some(Link::Pattern)
-        };
-        let stacks = || {
-            let ours = &entry.reduced.as_ref()?.stacks;
-            witnesses().take(8).filter_map(|it| likeness(ours, &it.reduced.as_ref()?.stacks)).reduce(f64::max)
-        };
-        // Two parts of one script are each slow without the other, so a guess needs a witness from another script.
-        let may_guess = || rewrites <= 1 && witnesses().any(|witness| witness.found.text != entry.found.text);
-        match entry
-            .culprit
-            .as_ref()
-            .and_then(|ours| witnesses().find_map(|it| ours.is_same_cause(it.culprit.as_ref()?)))
-        {
-            Some(true) => return Some(Link::Culprit),
-            Some(false) => return None,
-            None => {}
+        let pair = Pair { cause: self, entry, entries };
+        let same_commit = |ours: &Culprit| pair.witnesses().find_map(|it| ours.is_same_cause(it.culprit.as_ref()?));
+        if let Some(is_same) = entry.culprit.as_ref().and_then(same_commit) {
+            return is_same.then_some(Link::Culprit);
         }
-        if witnesses().any(|witness| witness.shape == entry.shape) {
+        if pair.witnesses().any(|witness| witness.shape == entry.shape) {
             return Some(Link::Shape);
         }
-        let (Some(key), Some(signature)) = (&self.key, entry.signature()) else { return by_pattern() };
-        let is_plain = |it: &Signature| !it.operators.iter().any(|name| is_specific(name));
-        let has_rewrites = !key.missing_rewrites.is_empty() || !signature.missing_rewrites.is_empty();
+        let (Some(key), Some(signature)) = (&self.key, entry.signature()) else { return pair.by_pattern() };
         if key.is_apart_from(signature) && !key.known_limit {
             None
-        } else if !has_rewrites
-            && key.has_few_operators()
-            && key.gives_up == signature.gives_up
-            && (key.gives_up || (is_plain(key) && is_plain(signature)))
-        {
-            stacks().is_none_or(|alike| alike >= UNLIKE).then_some(Link::Theory)
         } else if (key.known_limit || signature.known_limit) && !key.regression && !signature.regression {
             (key.known_limit == signature.known_limit).then_some(Link::KnownLimit)
         } else if !signature.missing_rewrites.is_empty() {
             (!signature.missing_rewrites.is_disjoint(&key.missing_rewrites)).then_some(Link::Rewrite)
-        } else if !key.missing_rewrites.is_empty() && !entry.found.is_known {
-            // A solver also rewrites the terms that it makes during its search. Of several missing rewrites, any may do that.
-            // A new cause also shows without a known one's operator, so only that operator itself counts as known.
-            let meets = |it: &String| {
-                if self.known.is_some() {
-                    signature.operators.contains(it)
-                } else {
-                    may_guess() && signature.leads_to(it)
-                }
-            };
-            key.operators.iter().any(meets).then(|| Link::Operators(stacks()))
-        } else if key.operators.is_disjoint(&signature.operators) {
-            // Where two versions differ in few places, the same loop is more likely one change than two.
-            let is_like = |it: &Signature| !it.operators.is_empty() && it.operators.is_subset(&signature.operators);
-            let like_one = || {
-                (entry.reduced.is_none() && witnesses().filter_map(Entry::signature).any(is_like))
-                    .then_some(Link::Witness)
-            };
-            let by_stacks = || {
-                stacks().filter(|alike| signature.regression && may_guess() && *alike >= VERY_ALIKE).map(Link::Stacks)
-            };
-            by_pattern().or_else(by_stacks).or_else(like_one)
-        } else if key.operators.is_subset(&signature.operators) {
-            let (alike, may_be_function) = (stacks(), signature.has_function() && !key.has_function());
-            (!may_be_function || alike.is_none_or(|alike| alike >= UNLIKE)).then_some(Link::Operators(alike))
+        } else if signature.across_releases {
+            // Guesses would join the many changes between two releases.
+            key.is_cured_like(signature).then(|| Link::Operators(pair.stacks()))
         } else {
-            by_pattern().or_else(|| stacks().filter(|alike| *alike >= ALIKE).map(Link::Stacks))
+            pair.guess(key, signature, rewrites)
         }
     }
 

@@ -87,7 +87,10 @@ pub(super) fn pieces(script: &Script) -> Vec<Script> {
 /// The script with nothing asserted or asked. It keeps all terms.
 pub(super) fn declarations(script: &Script) -> Script {
     let mut declarations = script.clone();
-    declarations.commands.retain(|it| matches!(it, Command::SetLogic(_) | Command::Declare(_) | Command::Define(_)));
+    declarations.commands.retain(|it| match it {
+        Command::SetLogic(_) | Command::Declare(_) | Command::Define(_) | Command::DefineRecursive(_) => true,
+        _ => it.is_other("declare-") || it.is_other("define-"),
+    });
     declarations
 }
 

@@ -346,9 +346,12 @@ impl Examine for Session {
 
     fn describe(&self, step: Step, entry: &Entry, work: &Work<'_>) -> Result<Option<Fact>, Error> {
         Ok(Some(match step {
-            // Patterns are tested by the time of fresh scripts without quantifiers.
+            // Patterns are tested by the time of fresh scripts without quantifiers and commands.
             Step::Generalise
-                if work.gives_up || entry.signature().is_some_and(|it| it.regression && it.has_few_operators()) =>
+                if work.gives_up
+                    || entry
+                        .signature()
+                        .is_some_and(|it| !it.needs.is_empty() || it.regression && it.has_few_operators()) =>
             {
                 Fact::Generalised(None)
             }

@@ -6,6 +6,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::theory::theory_of;
+use crate::defects::oracle::needs::Need;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::term::{Head, TermId, Terms};
@@ -54,12 +55,18 @@ const WIDE: u32 = 8;
 #[expect(clippy::struct_excessive_bools, reason = "independent facts about a script")]
 pub(crate) struct Signature {
     pub(crate) operators: Operators,
+    /// The commands without which the target is quick.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) needs: BTreeSet<Need>,
     /// The operators of terms that only the reference simplifies, where the target is quick on the simplified script.
     pub(crate) missing_rewrites: Operators,
     /// Whether the one missing rewrite is all that it needs: the reference is slow too where it cannot apply that.
     pub(crate) sufficient: bool,
     /// Whether the reference is another version of the target.
     pub(crate) regression: bool,
+    /// Whether that has another version number too. The two then differ in many places.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) across_releases: bool,
     /// Whether it needs a wide multiplication or division.
     pub(crate) known_limit: bool,
     /// Whether the target says `unknown` at once, instead of being slow.
@@ -107,7 +114,8 @@ impl Signature {
         }
         let is_wide = |term| script.terms.sort(term).width().is_some_and(|width| width >= WIDE);
         let known_limit = applications(script).any(|(term, name)| NONLINEAR_BITS.contains(&name) && is_wide(term));
-        Signature { operators, known_limit, theory: theory_of(script).to_owned(), ..Signature::default() }
+        let (needs, theory) = (Need::all_of(script), theory_of(script).to_owned());
+        Signature { operators, needs, known_limit, theory, ..Signature::default() }
     }
 
     /// What all witnesses of a cause with this first witness must share.
@@ -122,10 +130,27 @@ impl Signature {
         !is_specific(operator) || self.operators.contains(operator) || defined.any(|it| self.operators.contains(*it))
     }
 
-    /// Whether the two are about different theories. A missing rewrite shows in all.
+    /// Whether the two need different commands, or are about different theories. A missing rewrite shows in all.
     pub(super) fn is_apart_from(&self, other: &Signature) -> bool {
-        self.theory != other.theory
+        // The stores of releases have that theory, but no needs.
+        let is_implied = |need: &Need| *need == Need::Incremental && self.theory == "incremental";
+        (self.theory != other.theory || !self.needs.symmetric_difference(&other.needs).all(is_implied))
             && [self, other].iter().all(|it| !it.theory.is_empty() && it.missing_rewrites.is_empty())
+    }
+
+    /// Whether a script without a missing rewrite fails in the same way as this key, and needs all that the key needs.
+    pub(super) fn is_cured_like(&self, script: &Signature) -> bool {
+        self.missing_rewrites.is_empty()
+            && self.gives_up == script.gives_up
+            && self.operators.is_empty() == script.operators.is_empty()
+            && self.operators.is_subset(&script.operators)
+    }
+
+    /// Whether a script of that signature has all that this one needs.
+    pub(crate) fn would_explain(&self, script: &Signature) -> bool {
+        self.operators.is_subset(&script.operators)
+            && self.needs.is_subset(&script.needs)
+            && (self.theory == script.theory || !self.missing_rewrites.is_empty())
     }
 
     /// Whether its theory says more about the cause than its operators do.
@@ -169,7 +194,8 @@ impl Signature {
         if self.known_limit {
             return NONLINEAR_BITS.iter().map(|&name| Operators::from([name.into()])).collect();
         }
-        Vec::from_iter(self.operators.iter().all(|name| is_specific(name)).then(|| self.operators.clone()))
+        let is_all = self.needs.is_empty() && self.operators.iter().all(|name| is_specific(name));
+        Vec::from_iter(is_all.then(|| self.operators.clone()))
     }
 }
 
@@ -180,6 +206,14 @@ pub(super) fn listed(operators: &Operators) -> String {
 
 impl fmt::Display for Signature {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.write_terms(f)?;
+        let needs: Vec<String> = self.needs.iter().map(Need::to_string).collect();
+        if needs.is_empty() { Ok(()) } else { write!(f, " and {}", needs.join(" and ")) }
+    }
+}
+
+impl Signature {
+    fn write_terms(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match () {
             () if self.known_limit => f.write_str("wide multiplication or division (a known limit)"),
             () if !self.missing_rewrites.is_empty() => {

@@ -1,6 +1,6 @@
 //! The defect store: the facts of `defects.jsonl` in memory, and the causes that follow from them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use super::candidates::Folder;
@@ -207,12 +207,6 @@ impl Store {
         self.causes().filter(|cause| self.entries[cause.best].is_confirmed())
     }
 
-    pub(crate) fn defects_by_theory(&self) -> BTreeMap<String, u32> {
-        let mut counts = BTreeMap::new();
-        self.defects().flat_map(|cause| &cause.key).for_each(|key| *counts.entry(key.theory.clone()).or_default() += 1);
-        counts
-    }
-
     /// For each new cause that is not refuted, the individual that showed it first.
     pub(crate) fn first_individuals(&self) -> impl Iterator<Item = u32> {
         let standing =
@@ -250,7 +244,13 @@ impl Store {
         causes.filter_map(|cause| cause.key.as_ref())
     }
 
-    /// The operators of each of those.
+    /// Each cause, and how often it was met. A known one counts as met often.
+    pub(crate) fn met(&self) -> Vec<(Signature, usize)> {
+        let count = |cause: &Cause| cause.members().count() + if cause.known.is_some() { 3 * OFTEN } else { 0 };
+        self.grouping.causes.iter().filter_map(|cause| Some((cause.key.clone()?, count(cause)))).collect()
+    }
+
+    /// The operators of each settled cause.
     pub(crate) fn avoided(&self) -> Vec<Operators> {
         self.settled().flat_map(Signature::avoided).collect()
     }

@@ -128,6 +128,26 @@ fn a_missing_rewrite_decides_before_the_operators() {
 }
 
 #[test]
+fn between_releases_only_the_same_cure_joins_scripts() {
+    let mut store = empty(Path::new(""));
+    let mut add = |atom, change: &dyn Fn(&mut Signature)| {
+        witness(&mut store, atom, |it| {
+            it.stacks = [("split".into(), 60)].into();
+            let signature = it.form.signature.as_mut().expect("one");
+            (signature.regression, signature.across_releases) = (true, true);
+            change(signature);
+        });
+    };
+    add(NUMBER, &|it| it.missing_rewrites.extend(["=".into()]));
+    add(AT, &|_| {});
+    add(BOTH, &|_| {});
+    add(ATOMS[5], &|_| {});
+    add("(= (str.at a 1) a)", &|it| it.gives_up = true);
+    add("(= (str.at a n) a)", &|it| it.needs.extend([crate::defects::oracle::needs::Need::Objective]));
+    assert_eq!(groups(&store), [vec![0], vec![1, 2], vec![3], vec![4], vec![5]]);
+}
+
+#[test]
 fn the_two_parts_of_a_single_script_are_not_joined_by_a_guess() {
     let mut store = empty(Path::new(""));
     witness(&mut store, NUMBER, |it| {

@@ -11,6 +11,7 @@ use super::setup::Source;
 use super::stopping::StopReason;
 use super::workers::{Order, Outcome, Workers};
 use crate::defects::oracle::candidate::{Failing, candidate};
+use crate::defects::oracle::needs::Need;
 use crate::fuzzing::config::CoverageMode;
 use crate::fuzzing::record::format::{EvaluationRow, Place};
 use crate::fuzzing::record::{Climbed, Recorded};
@@ -170,7 +171,9 @@ impl Campaign<'_> {
         self.recorder.climbed(evaluated, climbed, &row, spent)?;
         let (config, observed) = (self.setup.config, &evaluated.observation);
         let gives_up = config.screening.is_some_and(|it| it.unknown_counts)
-            && candidate(&observed.target, &observed.reference, config.limit) == Some(Failing::GivesUp);
+            && candidate(&observed.target, &observed.reference, config.limit) == Some(Failing::GivesUp)
+            // An option or a tactic may take away the procedure that would decide the script.
+            && !Need::all_of(&evaluated.individual.script).iter().any(|it| matches!(it, Need::Option(_) | Need::Tactic(_)));
         if evaluated.valid && (gives_up || known.is_slow(config)) {
             self.save_candidate(evaluated, text, answered_by)?;
             self.state.totals.candidates += 1;

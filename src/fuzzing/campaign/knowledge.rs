@@ -15,6 +15,8 @@ const TAKEN_OUT: f64 = 0.9;
 /// How likely what only resembles a known pattern is taken out, too, where known patterns are: it differs in literals, widths
 /// or other indices, and is most often the same defect.
 const RESEMBLANCES: f64 = 0.5;
+/// So many scripts of a cause are run without restraint.
+const MET_FREELY: f64 = 3.0;
 /// Makes the choice of what is taken out independent of what else is drawn for a slot.
 pub(super) const STREAM: u64 = 0x6b6e_6f77_6e00;
 
@@ -24,6 +26,8 @@ pub(super) struct Knowledge {
     /// All patterns, those that were known beforehand first.
     pub(super) patterns: Vec<Pattern>,
     pub(super) avoided: Vec<Operators>,
+    /// Each cause, and how often the run has met it. Only a run with a schedule has them.
+    pub(super) met: Vec<(Signature, usize)>,
     /// The operators of each reduced script.
     reduced: BTreeSet<Operators>,
     /// Further scripts for the next generation.
@@ -64,6 +68,15 @@ impl Knowledge {
     pub(super) fn explains(&self, script: &Script) -> bool {
         let operators = Signature::of(script).operators;
         self.reduced.iter().any(|it| it.is_subset(&operators)) || self.occurs_in(script)
+    }
+
+    /// How likely a script is run. The more often a cause was met that would explain it, the less: never would hide the other
+    /// causes in the same operators.
+    pub(super) fn worth(&self, script: &Script) -> f64 {
+        let signature = Signature::of(script);
+        let explaining = self.met.iter().filter(|(key, _)| key.would_explain(&signature));
+        let most = explaining.map(|(_, count)| *count).max().unwrap_or(0);
+        (MET_FREELY / most as f64).min(1.0).powi(2)
     }
 
     /// A new script as it is bred: without what is known, nearly always; `None` if it stays as it is.

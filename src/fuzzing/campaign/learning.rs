@@ -60,7 +60,8 @@ impl Campaign<'_> {
         self.state.knowledge.avoided = store.avoided();
         self.state.shares.credit(store.first_individuals());
         if let Some(schedule) = &mut self.state.schedule {
-            schedule.causes = store.defects_by_theory();
+            schedule.credit(store.first_individuals());
+            self.state.knowledge.met = store.met();
         }
         let generation = self.state.next_generation();
         if generation == 0 {

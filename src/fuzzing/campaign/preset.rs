@@ -18,6 +18,7 @@ use crate::smt::operator::local::LOCAL;
 const MEMBERS_PER_ADDED_SLOT: u32 = 4;
 /// For searches that have no other lead.
 const PROBES: Probes = Probes { share: 1.0 };
+const FEW_PROBES: Probes = Probes { share: 0.05 };
 const LINEAGES: Lineages =
     Lineages { survival: Nsga2(Crowded::Counters), needs_difference: true, per_complexity: true };
 
@@ -37,7 +38,7 @@ impl<'a> Preset<'a> {
         let Setup { config, extensions, .. } = *setup;
         let mut preset = of_variant(config);
         if config.is_scheduled() {
-            preset.sources = vec![(&Theories, config.population), (&PROBES, MOST_PROBES)];
+            preset.sources = vec![(&Theories, config.population), (&FEW_PROBES, MOST_PROBES)];
             preset.adapts = false;
         }
         let slots = config.population.div_ceil(MEMBERS_PER_ADDED_SLOT);
@@ -124,7 +125,7 @@ fn work<'a>(config: &RunConfig) -> Preset<'a> {
     let part = |share: f64| (f64::from(config.population) * share).ceil() as u32;
     Preset {
         sources: vec![
-            (&Probes { share: 0.05 }, MOST_PROBES),
+            (&FEW_PROBES, MOST_PROBES),
             (&Mutants(&LOCAL), part(0.45)),
             (&Mutants(&MIXED), part(0.075)),
             (&Children, part(0.05).max(2)),

@@ -6,6 +6,7 @@ use crate::defects::store::Examine;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::LineTable;
 use crate::fuzzing::record::{ObservationLog, Recorder};
+use crate::smt::generator::general::General;
 use crate::smt::generator::{Generator, Grammar};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
@@ -64,6 +65,8 @@ pub(crate) struct Setup<'a> {
     pub(crate) fragment: &'a Fragment,
     /// Makes fresh scripts.
     pub(crate) fresh: &'a dyn Generator,
+    /// Makes the scripts of a schedule.
+    pub(crate) general: &'a General,
     /// Makes what mutation adds to scripts.
     pub(crate) grammar: &'a dyn Grammar,
     /// The target's dialect, in which scripts are written for people.

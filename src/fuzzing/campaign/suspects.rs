@@ -4,6 +4,7 @@ use super::candidates::class_of;
 use super::error::CampaignError;
 use super::population::Known;
 use super::run::Campaign;
+use crate::defects::oracle::caveats::is_beyond_judgement;
 use crate::defects::oracle::suspicion::Suspicion;
 use crate::fuzzing::record::format::SuspectRow;
 use crate::smt::smtlib::printer::{self, PrintOptions};
@@ -25,6 +26,9 @@ impl Campaign<'_> {
                 continue;
             }
             let individual = &evaluated.individual;
+            if suspicion != Suspicion::Crash && is_beyond_judgement(&individual.script) {
+                continue;
+            }
             let class = class_of(&individual.script);
             if !self.recorder.wants_suspect(suspicion, &class) {
                 continue;

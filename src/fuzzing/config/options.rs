@@ -10,7 +10,7 @@ use super::{
     TraceSettings,
 };
 use crate::fuzzing::search::Variant;
-use crate::smt::generator::{STRINGS, graded};
+use crate::smt::generator::{STRINGS, general::parts};
 use crate::smt::text::read_settings;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::trace::TraceLines;
@@ -213,7 +213,7 @@ impl RunOptions {
 
     /// Whether ladder and generator leave room for `work`.
     fn admits_work(&self) -> bool {
-        self.ladder != Some(false) && !self.generator.as_deref().is_some_and(graded::is_scheduled)
+        self.ladder != Some(false) && !self.generator.as_deref().is_some_and(parts::is_scheduled)
     }
 }
 

@@ -1,6 +1,6 @@
 //! Fresh scripts, and fresh terms for mutation operators that need new material.
 
-pub(crate) mod graded;
+pub(crate) mod general;
 pub mod ground;
 pub mod layered;
 mod literal;

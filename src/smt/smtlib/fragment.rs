@@ -40,7 +40,7 @@ pub const REJECTED_BY_PAPER_PAIR: [&str; 20] = [
 ];
 
 /// Chainable by the standard, but solvers read them with two arguments only (Z3 4.8.10, CVC4 1.6).
-const NEVER_CHAINED: [&str; 2] = ["str.<", "str.<="];
+pub(crate) const NEVER_CHAINED: [&str; 2] = ["str.<", "str.<="];
 
 /// The operators that the table marks `:beyond-standard`.
 fn beyond_the_standard() -> impl Iterator<Item = Op> {

@@ -177,7 +177,9 @@ fn read_all(user_files: &[(String, String)]) -> Result<Table, TheoryError> {
     for (file, text) in user_files {
         reader::read(&mut table, text, file)?;
     }
-    Ok(table)
+    let later = reader::read(&mut table, include_str!("theories/later_extensions.smt2"), "later_extensions.smt2");
+    // A user's theory may give one of its sorts another arity. The user's meaning wins.
+    if user_files.is_empty() { later.map(|()| table) } else { Ok(table) }
 }
 
 /// Adds a user's theory file to the process-wide table. Call it before anything uses the table.
@@ -234,6 +236,16 @@ impl Table {
     /// All operators, in the order of the theory files.
     pub fn operators(&self) -> impl ExactSizeIterator<Item = Op> + use<> {
         (0..self.signatures.len() as u16).map(Op)
+    }
+
+    /// The lines of all operators, in the same order.
+    pub(crate) fn signatures(&self) -> &[Signature] {
+        &self.signatures
+    }
+
+    /// The sorts for which a theory defines a name, in no order.
+    pub(crate) fn defined_sorts(&self) -> impl Iterator<Item = Sort> {
+        self.aliases.values().copied()
     }
 
     /// The operators that have this spelling in any dialect; none if there is none.

@@ -8,6 +8,7 @@ pub mod process;
 pub mod profile;
 pub mod provision;
 pub mod seed;
+pub(crate) mod settings;
 pub(crate) mod statistics;
 pub mod tactic;
 pub(crate) mod executor;

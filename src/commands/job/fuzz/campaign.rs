@@ -19,6 +19,8 @@ use crate::fuzzing::record::{
     Journal, OBSERVATION_LOG, ObservationLog, Recorder, TOLD, check_ladder, read_lines, read_seeds, read_summary,
 };
 use crate::fuzzing::search::Variant;
+use crate::fuzzing::vocabulary::Answers;
+use crate::smt::generator::general::General;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::{Interrupt, Limits, inherited_limits_below};
 use crate::solvers::trace;
@@ -55,6 +57,7 @@ impl Asked<'_> {
 struct Ground<'a> {
     config: &'a RunConfig,
     extensions: &'a Extensions,
+    general: General,
     lines: &'a LineTable,
     seeds: &'a [(String, Script)],
     jobs: usize,
@@ -64,10 +67,10 @@ struct Ground<'a> {
 }
 
 impl Ground<'_> {
-    fn setup<T>(&self, source: Source<'_>, work: impl FnOnce(Setup<'_>) -> anyhow::Result<T>) -> anyhow::Result<T> {
-        let Ground { config, extensions, lines, seeds, jobs, reserve, interrupt, console } = *self;
+    fn setup<T>(self, source: Source<'_>, work: impl FnOnce(Setup<'_>) -> anyhow::Result<T>) -> anyhow::Result<T> {
+        let Ground { config, extensions, general, lines, seeds, jobs, reserve, interrupt, console } = self;
         let fragment = fragment_of(config)?;
-        let generators = Generators::of(config, &fragment);
+        let generators = Generators::of(config, &fragment, general);
         let RunConfig { target, reference, variant, seed, .. } = config;
         console.title(&format!("{target} against {reference}, {variant}, seed {seed}"));
         work(Setup {
@@ -75,6 +78,7 @@ impl Ground<'_> {
             extensions,
             fragment: &fragment,
             fresh: generators.fresh(),
+            general: &generators.general,
             grammar: generators.grammar.as_ref(),
             dialect: config.dialect(),
             seeds,
@@ -118,8 +122,10 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     let bench = roles.into_bench(&config, jobs)?;
     let mut store = Store::new(out, bench.session.setting());
     known.iter().try_for_each(|path| add_known(&mut store, path))?;
+    let mut answers = Answers::default();
+    let general = bench.general(&config, &mut answers, interrupt)?;
     config.screening =
-        config.ladder.then(|| bench.calibrated(&config, earlier.small_scripts, interrupt)).transpose()?;
+        config.ladder.then(|| bench.calibrated(&config, &general, earlier.small_scripts, interrupt)).transpose()?;
     let bench = bench.screening(config.screening, interrupt);
     earlier.recheck(&mut store, &bench.session, interrupt)?;
     let directory = RunDirectory::create(out)?;
@@ -128,13 +134,14 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     }
     Journal::open(&directory)?;
     earlier.write(&directory)?;
+    answers.write(&directory)?;
     store.save()?;
     let known = store.known();
     if !known.is_empty() {
         console.say(&format!("known, and not reported: {}", known.join("; ")));
     }
     let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds.unwrap_or_default());
-    Ground { config, extensions, lines, seeds, jobs, reserve, interrupt, console }.setup(
+    Ground { config, extensions, general, lines, seeds, jobs, reserve, interrupt, console }.setup(
         bench.source(config),
         |setup| {
             let recorder = Recorder::begin(directory, config, &environment, lines, &seeds::texts(seeds))?;
@@ -196,8 +203,9 @@ pub(crate) fn resume(
     );
     Journal::open(&directory)?;
     let bench = roles.into_bench(&config, jobs)?.screening(config.screening, interrupt);
+    let general = bench.general(&config, &mut Answers::read(root), interrupt)?;
     let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds);
-    Ground { config, extensions, lines, seeds, jobs, reserve, interrupt, console }.setup(
+    Ground { config, extensions, general, lines, seeds, jobs, reserve, interrupt, console }.setup(
         bench.source(config),
         |setup| {
             let directory = migration::migrate(setup, directory).map_err(CampaignError::into_cause)?;
@@ -244,8 +252,9 @@ pub(crate) fn replay(
     }
     environment.command = std::env::args().collect();
     environment.jobs = jobs;
+    let general = General::unasked(&config.generator, &fragment_of(&config)?);
     let (config, lines, seeds, reserve) = (&config, &lines, &seeds, Reserve::default());
-    Ground { config, extensions, lines, seeds, jobs, reserve, interrupt, console }
+    Ground { config, extensions, general, lines, seeds, jobs, reserve, interrupt, console }
         .setup(Source::Replay(&log), |setup| {
             old_replay::replay(setup, &log, Recorder::begin(directory, config, &environment, lines, &texts)?)
         })

@@ -27,7 +27,7 @@ const NONE: &str = "none";
 
 /// The logic of a run's scripts, which its generator decides.
 pub(super) fn logic_of(config: &RunConfig) -> &'static str {
-    generator::logic_of(&config.generator).unwrap_or(generator::graded::LOGIC)
+    generator::logic_of(&config.generator).unwrap_or(generator::general::parts::LOGIC)
 }
 
 /// Refuses a solver whose profile rejects a theory that the logic is about: it would refuse every script.

@@ -57,7 +57,7 @@ fn seed(path: &Path, fragment: &Fragment) -> anyhow::Result<Script> {
     let script = parse(&text, &name, &ParseOptions { dialect: input::dialect_in_run(path, &text) })?;
     let script = normalise_seed(&script)?;
     // Where all theories are searched, the solvers decide what they take.
-    if fragment.logic.as_str() != crate::smt::generator::graded::LOGIC {
+    if fragment.logic.as_str() != crate::smt::generator::general::parts::LOGIC {
         fragment.admits(&script)?;
     }
     Ok(script.compacted())

@@ -1,8 +1,10 @@
-//! Finds the assertions and operators that a candidate needs. That takes far fewer runs than a reduction.
+//! Finds the commands, assertions and operators that a candidate needs. That takes far fewer runs than a reduction.
 
 use super::Session;
 use crate::defects::known::{Numbers, neutralised};
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::needs::Need;
+use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow};
 use crate::defects::store::entry::Entry;
@@ -87,7 +89,7 @@ impl Session {
         is_slow: IsSlow<'_>,
         work: &Work<'_>,
     ) -> Result<(Form, Vec<Script>), OracleError> {
-        let (asserted, rest) = needed_assertions(script, is_slow)?;
+        let (asserted, rest) = needed_assertions(&needed_commands(script, is_slow)?, is_slow)?;
         let mut narrowed = asserted.clone();
         let mut without_needed = Some(asserted.clone());
         for operator in Signature::of(&asserted).operators.iter().filter(|operator| is_specific(operator)) {
@@ -124,14 +126,16 @@ impl Session {
         missing_rewrites: Operators,
         work: &Work<'_>,
     ) -> Result<Signature, OracleError> {
-        let (Signature { operators, known_limit, theory, .. }, regression) =
+        let (Signature { operators, needs, known_limit, theory, .. }, regression) =
             (Signature::of(script), self.has_versions());
         let sufficient = self.is_sufficient(script, &missing_rewrites, work)?;
         Ok(Signature {
             operators,
+            needs,
             missing_rewrites,
             sufficient,
             regression,
+            across_releases: regression && self.target.version() != self.references.version(),
             theory,
             gives_up: work.gives_up,
             known_limit: known_limit && !regression,
@@ -150,6 +154,14 @@ fn dismissal(
         Judgement::Holds => None,
         Judgement::TargetAnswers if entry.found.individual.is_some() => Some(Dismissal::Answered),
         _ => slow.lack_at_first_look(script, work.interrupt)?.map(Dismissal::Unfit),
+    })
+}
+
+/// The script without the options, objectives and the like that it does not need.
+fn needed_commands(script: &Script, is_slow: IsSlow<'_>) -> Result<Script, OracleError> {
+    Need::all_of(script).iter().take(MOST_CHECKS).try_fold(script.clone(), |script, need| {
+        let without = need.removed_from(&script);
+        Ok(if is_slow(&without)? { without } else { script })
     })
 }
 

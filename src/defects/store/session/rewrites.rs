@@ -9,6 +9,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::narrowing::IsSlow;
 use super::{SHORTEST_SHORT, Session};
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::caveats::Caveat;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::store::examine::{Examine, Work};
 use crate::defects::store::masking::{declarations, hidden, replaced};
@@ -19,6 +20,7 @@ use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::printer::{PrintOptions, print, print_term};
 use crate::smt::smtlib::script::Script;
+use crate::smt::smtlib::signature::table;
 use crate::smt::smtlib::term::{Head, TermId};
 use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::evaluate::written::text_for;
@@ -181,6 +183,17 @@ fn words(term: &str) -> Vec<&str> {
     words
 }
 
+/// A result with the standard's names for the operators that solvers use inside. cvc5's `_total` ones give 0 for a divisor of 0.
+fn with_public_names(result: &str) -> String {
+    let public = |piece: &str| {
+        let (name, rest) = piece.split_at(piece.find(char::is_whitespace).unwrap_or(0));
+        let stem = ["_i", "_u", "_total"].iter().find_map(|ending| name.strip_suffix(ending));
+        stem.filter(|stem| !table().named(stem).is_empty())
+            .map_or_else(|| piece.to_owned(), |stem| stem.to_owned() + rest)
+    };
+    result.split('(').map(public).collect::<Vec<_>>().join("(")
+}
+
 /// The script with the results among its terms, and which replaces which; `None` if one has a symbol that is internal to the solver.
 fn with_results(
     script: &Script,
@@ -190,11 +203,14 @@ fn with_results(
     let declared = print(&declarations(script), dialect, &PrintOptions::default()).ok()?;
     let (mut script, mut by) = (script.clone(), FxHashMap::default());
     for (term, result) in results {
+        let (result, is_total) = (with_public_names(result), result.contains("_total "));
         let text = format!("{declared}(assert (= {result} {result}))");
         let read = opened(&parse(&text, "simplify", &ParseOptions { dialect: Some(dialect) }).ok()?, &[Opening::Lets])?;
         let result = *read.terms.arguments(read.assertions().next()?).first()?;
         let is_plain = |term| matches!(read.terms.head(term), Head::Literal(_) | Head::Operator(_) | Head::Constant(_));
+        let may_divide_by_zero = || Caveat::all_of(&read).iter().any(|it| matches!(it, Caveat::Partial(_)));
         if read.terms.sort(result) != script.terms.sort(*term)
+            || (is_total && may_divide_by_zero())
             || !read.terms.subterms([result].into_iter()).all(is_plain)
         {
             return None;
@@ -202,4 +218,24 @@ fn with_results(
         by.insert(*term, script.terms.import(&read.terms, result));
     }
     Some((script, by))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn internal_operators_are_read_by_their_public_names_where_they_mean_the_same() {
+        let text = "(declare-const a Int)(declare-const s (Seq Int))(assert (= (abs a) 1))";
+        let script = parse(text, "", &ParseOptions::default()).expect("a script");
+        let term = script.terms.arguments(script.assertions().next().expect("an assertion"))[0];
+        let read = |result: &str| {
+            let (both, by) = with_results(&script, &[(term, result.to_owned())], Dialect::SmtLib26)?;
+            print_term(&both.terms, by[&term], Dialect::SmtLib26).ok()
+        };
+        assert_eq!(read("(+ (seq.nth_i s a) (seq.nth_u\n s 0))").as_deref(), Some("(+ (seq.nth s a) (seq.nth s 0))"));
+        assert_eq!(read("(mod_total a 3)").as_deref(), Some("(mod a 3)"));
+        assert_eq!([read("(div_total a 0)"), read("(mod_total 3 a)")], [None, None]);
+        assert_eq!(with_public_names("(bvudiv_i x (f_i y))"), "(bvudiv x (f_i y))");
+    }
 }

@@ -6,6 +6,7 @@ use crate::defects::explain::Location;
 use crate::defects::explain::variants::logic_name;
 use crate::defects::matrix::Matrix;
 use crate::defects::matrix::releases::Release;
+use crate::defects::oracle::caveats::Caveat;
 use crate::defects::oracle::evidence::Instance;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::reduce::size::Size;
@@ -102,6 +103,8 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
     let cause_report = CauseReport {
         summary: key.to_string(),
         operators: key.operators,
+        needs: key.needs,
+        caveats: Caveat::all_of(best.reported()).iter().map(Caveat::to_string).collect(),
         missing_rewrite: !key.missing_rewrites.is_empty(),
         sufficient: best.is_sufficient(),
         known_limit: key.known_limit,

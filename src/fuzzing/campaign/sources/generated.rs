@@ -3,13 +3,14 @@
 use std::ops::Range;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use super::{Bred, Generation, ScriptSource};
+use super::{Bred, Generation, REDRAWS, ScriptSource};
 use crate::fuzzing::campaign::setup::Setup;
 use crate::fuzzing::campaign::state::State;
+use crate::smt::generator::general::parts::SEEDS;
 use crate::smt::generator::small::Small;
 use crate::smt::operator::local::extend_leaves;
 use crate::solvers::evaluate::individual::Origin;
-use crate::support::random::{below, between};
+use crate::support::random::{below, between, chance};
 
 /// An extended script begins as one of the first 2^k small ones, for a k between these, and gets so many further leaves.
 const EXTENDED_AMONG: (u32, u32) = (7, 12);
@@ -136,11 +137,18 @@ pub(in crate::fuzzing::campaign) struct Theories;
 impl ScriptSource for Theories {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let (setup, Some(schedule)) = (generation.setup, &generation.state.schedule) else { return };
+        let knowledge = &generation.state.knowledge;
         for (slot, (source, mut next)) in slots.clone().zip(schedule.turns(slots.len() as u32)) {
             generation.draw(slot, |rng| {
                 // In place of a seed that was seen comes a mutant.
                 let number = std::mem::replace(&mut next, u32::MAX);
-                let (script, name) = schedule.script(source, number, setup, rng);
+                let (mut script, name) = schedule.script(source, number, setup, rng);
+                for _ in 0..REDRAWS {
+                    if name == SEEDS || chance(rng, knowledge.worth(&script)) {
+                        break;
+                    }
+                    (script, _) = schedule.script(source, number, setup, rng);
+                }
                 let seed = setup.seeds.get(number as usize).filter(|(_, seed)| *seed == script);
                 let origin = seed.map_or(Origin::Generated, |(file, _)| Origin::Seed(file.clone()));
                 Some(Bred { origin, ..Bred::new(slot, script, name) })

@@ -121,6 +121,16 @@ impl Condition {
 }
 
 impl Bindings<'_> {
+    /// Gives a sort variable this value, unless it has one.
+    pub(crate) fn bind_sort(&mut self, variable: usize, sort: Sort) {
+        self.sorts[variable].get_or_insert(sort);
+    }
+
+    /// Gives a numeral variable this value, unless it has one.
+    pub(crate) fn bind_numeral(&mut self, variable: usize, numeral: u32) {
+        self.numerals[variable].get_or_insert(numeral);
+    }
+
     /// Whether every equation that had to wait holds now.
     pub fn settled(&self) -> bool {
         self.deferred.iter().all(|(pattern, numeral)| pattern.value(self) == Some(*numeral))

@@ -23,7 +23,10 @@ pub(super) type KnownCommands = Mutex<HashMap<String, bool>>;
 impl Solver {
     /// The command that solves the script `text`, which is in the file `instance`.
     pub(crate) fn command_for(&self, text: &str, instance: &Path, mut options: RunOptions) -> Command {
-        let is_incremental = |part: &str| part.contains("\n(push ") || part.matches("\n(check-sat").count() > 1;
+        let is_incremental = |part: &str| {
+            let count = |command| part.lines().filter(|line| line.starts_with(command)).count();
+            count("(push ") > 0 || count("(check-sat") > 1
+        };
         options.incremental |= !self.profile.incremental.is_empty() && text.split("\n(reset)").any(is_incremental);
         let mut command = self.command_with(instance, options);
         // This expert option changes how cvc5 solves every script.
@@ -58,6 +61,11 @@ impl Solver {
             let ran = plain.solve(&format!("{command}\n"), &Limits::cpu(TRIAL_SECONDS), &Interrupt::new());
             !ran.is_ok_and(|(answer, run)| answer.is_refusal() || run.stdout.starts_with(b"unsupported"))
         })
+    }
+
+    /// Saves the trial of a command that the solver has listed itself.
+    pub(in crate::solvers::solver) fn note_known(&self, command: String) {
+        self.known_commands.lock().unwrap_or_else(PoisonError::into_inner).insert(command, true);
     }
 
     /// An `unknown` or an alarm signal is a timeout if the solver has used up a time limit of its own.

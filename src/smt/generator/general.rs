@@ -1,0 +1,103 @@
+//! One generator for all that a solver reads. Sorts and operators come from the signature table, and the solvers say which of
+//! them they accept. Each script takes a few features at random, and most scripts are small.
+
+// A module uses only those above it.
+mod construct;
+pub(crate) mod parts;
+mod vocabulary;
+mod draft;
+mod literals;
+mod sorts;
+mod terms;
+mod definitions;
+mod commands;
+mod trials;
+
+pub(crate) use vocabulary::{Settings, Vocabulary};
+
+use super::Generator;
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::fragment::Fragment;
+use crate::smt::smtlib::parser::{ParseOptions, parse};
+use crate::smt::smtlib::script::Script;
+use crate::smt::smtlib::symbol::Symbol;
+use crate::support::random::{FuzzRng, pick};
+use draft::Draft;
+use parts::Part;
+
+/// Texts that are drawn for one script. Our reader refuses a few that solvers take, such as some lambdas.
+const ATTEMPTS: usize = 16;
+
+/// A kind of script that gets its own share of the time.
+#[derive(Debug)]
+pub(crate) struct Family {
+    /// That of its part. The mixed part has a family for each topic, such as `mixed-Int`.
+    pub(crate) name: &'static str,
+    pub(crate) theory: &'static str,
+    vocabulary: Vocabulary,
+}
+
+impl Family {
+    pub(crate) fn script(&self, rng: &mut FuzzRng) -> Script {
+        script_of(&self.vocabulary, rng)
+    }
+}
+
+/// The generator for some parts of a vocabulary.
+#[derive(Debug, Default)]
+pub(crate) struct General {
+    /// Only those that the solvers accept.
+    pub(crate) families: Vec<Family>,
+    /// Their vocabularies without commands, definitions and binders.
+    plain: Vec<Vocabulary>,
+}
+
+impl General {
+    pub(crate) fn new(vocabulary: &Vocabulary, parts: &[&'static Part], fragment: &Fragment) -> Self {
+        let mut families = Vec::new();
+        for part in parts {
+            let Some(vocabulary) = vocabulary.within(part, fragment) else { continue };
+            if part.name == parts::MIXED {
+                families.extend(vocabulary.by_topic().into_iter().map(|vocabulary| {
+                    let topic = vocabulary.topic.map_or("extensions", Symbol::as_str);
+                    Family {
+                        name: Symbol::new(&format!("{}-{topic}", part.name)).as_str(),
+                        theory: part.theory,
+                        vocabulary,
+                    }
+                }));
+            } else {
+                families.push(Family { name: part.name, theory: part.theory, vocabulary });
+            }
+        }
+        let plain = families.iter().map(|family| family.vocabulary.plain()).collect();
+        General { families, plain }
+    }
+
+    /// That of a generator's name, if no solver can be asked.
+    pub(crate) fn unasked(generator: &str, fragment: &Fragment) -> Self {
+        match &parts::of(generator)[..] {
+            [] => General::default(),
+            parts => General::new(&Vocabulary::whole(fragment, Settings::default()), parts, fragment),
+        }
+    }
+}
+
+/// Its scripts have only declarations and assertions, so that several can be joined.
+impl Generator for General {
+    fn generate_into(&self, script: &mut Script, rng: &mut FuzzRng) {
+        *script = pick(rng, &self.plain).map(|vocabulary| script_of(vocabulary, rng)).unwrap_or_default();
+    }
+}
+
+fn script_of(vocabulary: &Vocabulary, rng: &mut FuzzRng) -> Script {
+    (0..ATTEMPTS).find_map(|_| read(&Draft::new(vocabulary, rng).script())).unwrap_or_default()
+}
+
+fn read(text: &str) -> Option<Script> {
+    let dialect = Some(Dialect::SmtLib26);
+    parse(text, "", &ParseOptions { dialect }).ok()
+}
+
+#[cfg(test)]
+mod tests;
