@@ -36,6 +36,7 @@ pub(crate) use session::{Session, Solvers};
 pub(crate) use signature::{Operators, Signature};
 pub(crate) use state::Store;
 pub(crate) use steps::{Stage, Step, Told, advance, is_pending};
+pub(crate) use theory::is_nonlinear;
 
 /// The list of the store in a folder, or why it cannot be read. For the fuzz target of stored files.
 #[doc(hidden)]

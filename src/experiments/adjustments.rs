@@ -58,7 +58,8 @@ impl Adjustments {
         ];
         match given.iter().find(|(option, is_given)| *is_given && !taken.contains(option)) {
             Some((option, _)) => {
-                bail!("{option} does not apply to an experiment of {kind}, which takes {}", taken.join(", "))
+                let taken = if taken.is_empty() { "no such option".to_owned() } else { taken.join(", ") };
+                bail!("{option} does not apply to an experiment of {kind}, which takes {taken}")
             }
             None => Ok(()),
         }

@@ -64,7 +64,7 @@ pub enum ExperimentError {
         /// What is wrong.
         reason: String,
     },
-    /// The runs of an experiment with plants cannot be.
+    /// The runs of an experiment with plants or reports cannot be.
     #[error("{reason}")]
     Planted {
         /// What is wrong.

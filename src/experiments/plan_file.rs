@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::arm::is_default;
 use super::kind::Kind;
 use super::planted::{self, Planted};
+use super::reported::{self, Reported};
 use super::spec::Document;
 use super::{
     Arm, Campaigns, Compute, CoverageSettings, Coverages, Defect, ExperimentError, HuntSettings, Hunts, Plan, Spec,
@@ -41,6 +42,8 @@ pub(crate) struct PlanFile {
     pub(crate) coverage: Option<CoverageSettings>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) planted: Option<Planted>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) reported: Option<Reported>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) defect: Vec<Defect>,
     pub(crate) arm: Vec<Arm>,
@@ -49,9 +52,15 @@ pub(crate) struct PlanFile {
 impl PlanFile {
     /// The keys that the specification in `path` has at a scale.
     pub(crate) fn specified(path: &Path, scale: &str) -> Result<PlanFile, ExperimentError> {
-        // Plants have keys of their own. The other kinds share those of `Spec`.
+        // Plants and reports have keys of their own. The other kinds share those of `Spec`.
         Document::read(path, |document| {
-            if document.has("plants") { planted::keys_at(document, scale) } else { Spec::of(document)?.keys_at(scale) }
+            if document.has("plants") {
+                planted::keys_at(document, scale)
+            } else if document.has("reports") {
+                reported::keys_at(document, scale)
+            } else {
+                Spec::of(document)?.keys_at(scale)
+            }
         })
     }
 
@@ -59,6 +68,8 @@ impl PlanFile {
     pub(super) fn kind(&self) -> Arc<dyn Kind> {
         if let Some(planted) = self.planted.clone() {
             Arc::new(planted)
+        } else if let Some(reported) = self.reported.clone() {
+            Arc::new(reported)
         } else if let Some(settings) = self.hunt.clone() {
             Arc::new(Hunts { settings, defects: self.defect.clone() })
         } else if let Some(settings) = self.coverage.clone() {
@@ -93,10 +104,18 @@ impl TryFrom<PlanFile> for Plan {
     type Error = &'static str;
 
     fn try_from(file: PlanFile) -> Result<Plan, Self::Error> {
-        let kinds = [file.planted.is_some(), file.hunt.is_some(), file.coverage.is_some(), file.baseline.is_some()];
+        let kinds = [
+            file.planted.is_some(),
+            file.reported.is_some(),
+            file.hunt.is_some(),
+            file.coverage.is_some(),
+            file.baseline.is_some(),
+        ];
         if kinds.into_iter().filter(|&has| has).count() != 1 || file.baseline.is_some() != file.measure_limit.is_some()
         {
-            return Err("a plan has [hunt], or [coverage], or [planted], or `baseline` and `measure-limit`");
+            return Err(
+                "a plan has [hunt], or [coverage], or [planted], or [reported], or `baseline` and `measure-limit`",
+            );
         }
         Ok(file.plan())
     }

@@ -142,6 +142,7 @@ impl Spec {
             hunt: self.hunt.clone().map(|hunt| scale.hunt.clone().or(hunt)),
             coverage: self.coverage.clone().map(|coverage| scale.coverage.clone().or(coverage)),
             planted: None,
+            reported: None,
             defect: self.defect.clone(),
             arm: self.arms(),
         }

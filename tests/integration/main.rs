@@ -23,6 +23,7 @@ mod explain_real;
 mod extensions;
 mod fuzzsmt_experiment;
 mod fuzzsmt_real;
+mod general_real;
 mod ground_terms;
 mod guard;
 mod variants;

@@ -4,21 +4,14 @@ use std::collections::BTreeSet;
 
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::{Head, TermId};
+use crate::smt::smtlib::term::{Head, TermId, Terms};
 
 /// The names are those of `--generator`. The first that applies counts.
 pub(super) fn theory_of(script: &Script) -> &'static str {
     let script = script.compacted();
-    let (terms, mut has_variable, mut found) = (&script.terms, Vec::<bool>::new(), BTreeSet::new());
-    for parts in (0..terms.len() as u32).map(|id| terms.parts(TermId(id))) {
-        let variables = |terms: &[TermId]| terms.iter().filter(|it| has_variable[it.0 as usize]).count();
-        let is_nonlinear = matches!(parts.head, Head::Operator(op) if match op.name() {
-            "*" => variables(parts.arguments) > 1,
-            "div" | "mod" | "/" => variables(parts.arguments.get(1..).unwrap_or_default()) > 0,
-            _ => false,
-        });
-        has_variable
-            .push(variables(parts.arguments) > 0 || !matches!(parts.head, Head::Literal(_) | Head::Operator(_)));
+    let (terms, mut found) = (&script.terms, BTreeSet::new());
+    for (id, is_nonlinear) in (0..).zip(nonlinear_terms(terms)) {
+        let parts = terms.parts(TermId(id));
         found.insert(match (parts.head, parts.sort.expression().name.as_str()) {
             (Head::Forall | Head::Exists, _) => (0, "quantifiers"),
             (_, "String" | "RegLan") => (1, "strings"),
@@ -36,6 +29,26 @@ pub(super) fn theory_of(script: &Script) -> &'static str {
     }
     let needs_history = script.queries().count() > 1;
     if needs_history { "incremental" } else { found.first().map_or("functions", |(_, name)| name) }
+}
+
+pub(crate) fn is_nonlinear(script: &Script) -> bool {
+    nonlinear_terms(&script.compacted().terms).contains(&true)
+}
+
+/// For each term, whether it multiplies two terms with variables, or divides by one.
+fn nonlinear_terms(terms: &Terms) -> Vec<bool> {
+    let (mut has_variable, mut are_nonlinear) = (Vec::<bool>::new(), Vec::new());
+    for parts in (0..terms.len() as u32).map(|id| terms.parts(TermId(id))) {
+        let variables = |terms: &[TermId]| terms.iter().filter(|it| has_variable[it.0 as usize]).count();
+        are_nonlinear.push(matches!(parts.head, Head::Operator(op) if match op.name() {
+            "*" => variables(parts.arguments) > 1,
+            "div" | "mod" | "/" => variables(parts.arguments.get(1..).unwrap_or_default()) > 0,
+            _ => false,
+        }));
+        has_variable
+            .push(variables(parts.arguments) > 0 || !matches!(parts.head, Head::Literal(_) | Head::Operator(_)));
+    }
+    are_nonlinear
 }
 
 #[cfg(test)]

@@ -7,10 +7,10 @@ use std::time::Duration;
 use anyhow::Context;
 
 use super::binary::Binary;
-use super::run::Times;
 use super::score::{Label, Labelled};
 use super::{Plant, PlantSet, names};
 use crate::defects::store::views::{INSTANCE, WITNESSES};
+use crate::experiments::fuzz_process::Times;
 use crate::experiments::task::TaskRun;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::runtime::ran_out;

@@ -1,0 +1,82 @@
+//! Runs `fuzz` as a user would, in a process of its own, so that an experiment can also measure another release of it.
+
+use std::collections::BTreeMap;
+use std::ffi::OsString;
+use std::fs;
+use std::path::Path;
+use std::time::{Duration, Instant};
+
+use anyhow::{bail, ensure};
+
+use super::task::TaskRun;
+use crate::defects::oracle::OracleError;
+use crate::solvers::solver::process::{self, Command, Interrupt, Limits};
+use crate::support::storage::file::remove_folder;
+use crate::support::storage::names::DEFECTS;
+
+const POLL: Duration = Duration::from_millis(250);
+
+/// The seconds after which each folder of `defects/` was first seen.
+pub(super) type Times = BTreeMap<String, f64>;
+
+/// A call of `fuzz` with one job and the run's seed.
+pub(super) struct FuzzProcess<'a> {
+    pub(super) run: &'a TaskRun<'a>,
+    /// Another `mulstringfuzz` than this one.
+    pub(super) program: Option<&'a Path>,
+    pub(super) target: &'a str,
+    pub(super) reference: &'a str,
+    pub(super) generator: Option<&'a str>,
+    pub(super) out: &'a Path,
+}
+
+impl FuzzProcess<'_> {
+    /// Runs it anew with these options; only until its first defect if `wants_one`.
+    pub(super) fn run(&self, options: &str, wants_one: bool) -> anyhow::Result<(process::Run, Times)> {
+        remove_folder(self.out)?;
+        let (command, interrupt) = (self.command()?.args(options.split_whitespace()), self.run.interrupt);
+        let (ended, times) = interrupt.until(None, |halt| {
+            watched(&self.out.join(DEFECTS), wants_one.then_some(halt), || {
+                process::run(command, &Limits::wall(f64::INFINITY), halt)
+            })
+        });
+        let ended = ended?;
+        ensure!(!interrupt.is_set(), OracleError::Interrupted);
+        if ended.succeeded() || (wants_one && !times.is_empty()) {
+            return Ok((ended, times));
+        }
+        let said = ended.stderr_text();
+        bail!("{}", said.lines().rev().find_map(|line| line.strip_prefix("error: ")).unwrap_or("fuzz was killed"))
+    }
+
+    fn command(&self) -> anyhow::Result<Command> {
+        let profiles =
+            self.run.jobs.profiles().into_iter().flat_map(|file| [OsString::from("--profiles"), file.into()]);
+        Ok(Command::new(self.program.map(Path::to_owned).map_or_else(std::env::current_exe, Ok)?)
+            .args(["fuzz", "--target", self.target, "--reference", self.reference, "--jobs", "1"])
+            .args(["--seed", &self.run.seed().to_string()])
+            .args(self.generator.into_iter().flat_map(|generator| ["--generator", generator]))
+            .args(profiles)
+            .arg("--out")
+            .arg(self.out))
+    }
+}
+
+/// Does the work, and notes when each entry of the folder appears. Dates of files would not do: a run writes its reports again.
+/// `halt` is set after the first entry.
+fn watched<T: Send>(folder: &Path, halt: Option<&Interrupt>, work: impl FnOnce() -> T + Send) -> (T, Times) {
+    std::thread::scope(|scope| {
+        let (worker, begun, mut times) = (scope.spawn(work), Instant::now(), Times::new());
+        loop {
+            let has_ended = worker.is_finished();
+            for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+                times.entry(entry.file_name().to_string_lossy().into_owned()).or_insert(begun.elapsed().as_secs_f64());
+            }
+            if has_ended {
+                return (worker.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)), times);
+            }
+            std::thread::sleep(POLL);
+            halt.filter(|_| !times.is_empty()).inspect(|halt| halt.set());
+        }
+    })
+}

@@ -1,0 +1,77 @@
+//! Real regressions as a kind of experiment.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use super::{Reported, names};
+use crate::experiments::kind::{Estimate, Kind};
+use crate::experiments::plan_file::PlanFile;
+use crate::experiments::tables::Tables;
+use crate::experiments::task::{Jobs, TaskRun};
+use crate::experiments::{Adjustments, ExperimentError, ExperimentFolder, Phase, Plan, Task, TaskState};
+use crate::support::storage::RunDirectory;
+
+impl Kind for Reported {
+    fn name(&self) -> &'static str {
+        "reported regressions"
+    }
+
+    fn store(&self, file: &mut PlanFile) {
+        file.reported = Some(self.clone());
+    }
+
+    fn check_plan(&self, plan: &Plan) -> Result<(), ExperimentError> {
+        match plan.arms.iter().find(|arm| self.reports_of(arm).next().is_none()) {
+            Some(arm) => Err(ExperimentError::Planted { reason: format!("the arm {} has no report", arm.name) }),
+            None => Ok(()),
+        }
+    }
+
+    fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn Kind>> {
+        adjustments.only(&[], self.name())?;
+        Ok(Arc::new(self.clone()))
+    }
+
+    fn continues(&self, plan: &Plan, earlier: &Plan) -> Result<(), String> {
+        if plan.at_same_scale::<Reported>(earlier)? != self || plan.seed != earlier.seed {
+            return Err("the reports, budget, seed or program".to_owned());
+        }
+        plan.check_extends(earlier, |_, _| true)
+    }
+
+    fn state(&self, root: &Path, _: &Task<'_>) -> Result<TaskState, ExperimentError> {
+        let (has, running) = (|name| root.join(name).is_file(), RunDirectory::is_in_use(root));
+        let phase = match () {
+            () if has(names::OUTCOMES) => Phase::Finished,
+            () if has(names::TIMES) => Phase::Measuring,
+            () if running => Phase::Searching,
+            // A search that was stopped begins again.
+            () => return Ok(TaskState::waiting()),
+        };
+        let mut state = TaskState { phase, running, ..TaskState::waiting() };
+        state.count_generations(&root.join(names::RUN))?;
+        Ok(state)
+    }
+
+    fn estimate(&self, _: &Plan, _: &Task<'_>, _: &TaskState) -> Result<Estimate, ExperimentError> {
+        Ok(Estimate { search: Some(self.budget.as_secs_f64()), ..Estimate::default() })
+    }
+
+    /// Fetches every release.
+    fn prepare(&self, plan: &Plan, jobs: &dyn Jobs) -> anyhow::Result<()> {
+        for report in plan.arms.iter().flat_map(|arm| self.reports_of(arm)) {
+            for (version, _) in report.expected() {
+                jobs.solver(&report.release(version).parse()?)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn run(&self, run: &TaskRun<'_>) -> anyhow::Result<()> {
+        super::run::run(self, run)
+    }
+
+    fn tables<'a>(&'a self, folder: &'a ExperimentFolder) -> Result<Tables<'a>, ExperimentError> {
+        super::tables::of(folder)
+    }
+}
