@@ -12,6 +12,7 @@ use crate::smt::operator::declarations::drop_unused;
 use crate::smt::operator::type_aware::{TypeAware, Way};
 use crate::smt::operator::{Context, mutation};
 use crate::smt::smtlib::script::Script;
+use crate::smt::smtlib::signature::table;
 use crate::solvers::evaluate::runtime::is_solved_as_recorded;
 use crate::support::random::{FuzzRng, pick, repeats};
 
@@ -64,7 +65,9 @@ impl Schedule {
         let families = setup.general.families.iter().enumerate();
         let mut all: Vec<_> = families.map(|(place, it)| (it.name, it.theory, Maker::Family(place))).collect();
         if generator == ALL {
-            all.extend([(STRINGS, STRINGS, swarm("QF_S")), ("qf-bv", "bit-vectors", swarm("QF_BV"))]);
+            let has = |name| table().canonical(name).is_some_and(|op| setup.fragment.operators.contains(op));
+            all.extend(has("str.len").then(|| (STRINGS, STRINGS, swarm("QF_S"))));
+            all.extend(has("bvadd").then(|| ("qf-bv", "bit-vectors", swarm("QF_BV"))));
         }
         all.extend(logic_of(generator).map(|logic| (LAYERED, LAYERED, swarm(logic))));
         all.extend((!setup.seeds.is_empty()).then_some((SEEDS, SEEDS, Maker::Seeds)));

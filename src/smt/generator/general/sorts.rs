@@ -52,7 +52,8 @@ impl<'a> Draft<'a> {
             bindings.bind_numeral(variable, index);
         }
         self.bind_sorts(signature, &mut bindings)?;
-        kind.patterns(signature).next()?.instantiate(&bindings).filter(|&sort| self.is_valid(sort))
+        let patterns: Vec<&SortPattern> = kind.patterns(signature).collect();
+        self.one_of(&patterns)?.instantiate(&bindings).filter(|&sort| self.is_valid(sort))
     }
 
     /// A sort for a variable, a parameter or the inside of another sort: mostly one that the script has.
@@ -105,7 +106,8 @@ impl<'a> Draft<'a> {
         let patterns = signature.parameters.iter().chain([&signature.result]);
         let fitting: Vec<&SortPattern> = match self.vocabulary.kind_of(sort) {
             Some(kind) if kind.patterns(signature).next().is_some() => kind.patterns(signature).collect(),
-            _ => patterns.filter(|pattern| pattern.unify(sort, &mut Bindings::default())).collect(),
+            // The sort of `ite` is that of its branches.
+            _ => patterns.filter(|pattern| signature.variables.is_empty() || name_of(pattern).is_none()).collect(),
         };
         (0..GUESSES).find_map(|_| {
             let (pattern, mut bindings) = (*pick(self.rng, &fitting)?, Bindings::default());
