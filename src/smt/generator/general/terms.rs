@@ -156,7 +156,8 @@ impl Draft<'_> {
             constructors.retain(|it| !it.signature.parameters.is_empty());
         }
         let rule = self.one_of(&constructors).and_then(|operator| self.rule(operator, sort))?;
-        let is_value = is_value || self.chance(0.7);
+        // A logic may lack the operators of the arguments' sorts, even the minus sign.
+        let is_value = is_value || self.vocabulary.is_limited || self.chance(0.7);
         Some(self.applied(&Rule { literals_from: if is_value { 0 } else { rule.literals_from }, ..rule }, 1))
     }
 }

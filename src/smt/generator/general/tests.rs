@@ -55,7 +55,7 @@ fn mixed_scripts_are_small_and_have_every_operator_and_construct() {
     let operators = table().operators().map(Op::name);
     let missing: Vec<&str> = operators.chain(constructs.split_whitespace()).filter(|it| !words.contains(it)).collect();
     assert_eq!(missing, [""; 0]);
-    for nested in ["(Seq (Array ", "(Array (Seq ", "(Array Int (Array ", "(Seq D)"] {
+    for nested in ["(Seq (Array ", "(Array (Seq ", "(Array Int (Array ", "(Seq U)"] {
         assert!(texts.contains(nested), "{nested}");
     }
     let compares_regexes = |script: &Script| {
