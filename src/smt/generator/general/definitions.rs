@@ -28,7 +28,8 @@ impl Draft<'_> {
             self.add_sort(topic);
             let needs_function = self.size > 3;
             self.add_operator(topic, |it| {
-                !it.parameters.is_empty() && !(needs_function && it.result.ground() == Some(Sort::BOOL))
+                let fits = !needs_function || it.result.ground() != Some(Sort::BOOL);
+                fits && !it.parameters.is_empty()
             });
             for _ in 0..self.between(0, 3 + self.size / 12) {
                 self.add_operator(topic, |_| true);
