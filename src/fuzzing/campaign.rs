@@ -17,6 +17,7 @@ pub(crate) mod population;
 mod knowledge;
 mod retrace;
 mod similarity;
+mod triviality;
 mod schedule;
 mod shares;
 mod state;

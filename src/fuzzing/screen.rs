@@ -27,8 +27,8 @@ use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::{Interrupt, Pause};
 
-/// The references are asked about one of so many quick `unsat` answers.
-const UNSAT_ONE_IN: u128 = 16;
+/// The references are asked about one of so many quick answers that our evaluator cannot check.
+const SAMPLED_ONE_IN: u128 = 16;
 /// The references have their long limit while runs without an answer took at most one part in so many of all solver time.
 const WASTE_ONE_IN: u64 = 8;
 /// A script of at most so many tokens is nearly reduced, so its references have twice the short limit.
@@ -93,14 +93,16 @@ impl Ladder<'_> {
         if is_open && matches!(run.timed.answer, Answer::InvalidModel(_)) {
             run.timed.answer = Answer::Sat;
         }
+        let is_sampled = individual.fingerprint.is_multiple_of(SAMPLED_ONE_IN);
         // All of generation 0, so that a reference which refuses everything is noticed.
         let wants_reference = match run.timed.answer {
             Answer::Timeout | Answer::MemoryOut => !is_known,
             _ if individual.generation == 0 => true,
             Answer::Unknown(_) => self.has_versions && !is_known,
             _ if is_open => false,
-            Answer::Sat => !run.model_holds,
-            Answer::Unsat => individual.fingerprint.is_multiple_of(UNSAT_ONE_IN),
+            // Two versions of a solver share most wrong answers.
+            Answer::Sat => !run.model_holds && (is_sampled || !self.has_versions),
+            Answer::Unsat => is_sampled,
             _ => false,
         };
         let mut referred = referred.into_inner();

@@ -139,10 +139,12 @@ pub(super) fn without_status(script: &Script) -> Script {
     script
 }
 
-/// The script with nothing asserted or assumed.
+/// The script with nothing asserted, assumed or optimised.
 pub(super) fn without_assertions(script: &Script) -> Script {
     let mut script = without_status(script);
-    script.commands.retain(|command| !matches!(command, Command::Assert(_) | Command::GetValue(_)));
+    script
+        .commands
+        .retain(|command| !matches!(command, Command::Assert(_) | Command::GetValue(_)) && !command.is_optimised());
     for command in &mut script.commands {
         if matches!(command, Command::CheckSatAssuming(_)) {
             *command = Command::CheckSat;

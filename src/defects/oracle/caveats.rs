@@ -52,7 +52,10 @@ impl fmt::Display for Caveat {
                     code(name.as_str())
                 )
             }
-            Caveat::Objective => f.write_str("An objective may be unbounded, and then it has no optimum."),
+            Caveat::Objective => f.write_str(
+                "An objective may be unbounded, and then it has no optimum. No optimum was checked, so a solver may be \
+                 quick because its optimum is wrong.",
+            ),
             Caveat::Partial(name) => {
                 write!(f, "The standard leaves the value of {} open for some arguments.", code(name))
             }

@@ -43,7 +43,7 @@ impl Need {
             Command::DefineRecursive(_) => Need::Recursion,
             Command::Other(text) if is_option_of_solver(command) => Need::Option(words(text.as_str())),
             Command::Other(text) if command.has_tactic() => Need::Tactic(words(text.as_str())),
-            _ if command.is_other("minimize") || command.is_other("maximize") => Need::Objective,
+            _ if command.is_objective() => Need::Objective,
             _ if command.is_other("assert-soft") => Need::SoftAssertion,
             _ => return None,
         })

@@ -7,6 +7,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::search::{Search, Stop};
 use super::signatures::{constructor_names, declared_datatypes, has_signatures};
 use super::tokens::Tokens;
+use crate::smt::operator::declarations::renamed_words;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{Head, Parts, TermId, Terms};
@@ -72,8 +73,13 @@ pub fn renamed(script: &Script) -> Script {
 pub fn rename(script: &mut Script, map: &FxHashMap<Symbol, Symbol>) {
     let results = renamed_terms(&mut script.terms, map);
     for command in &mut script.commands {
-        if let Command::Declare(declaration) = command {
-            declaration.name = map.get(&declaration.name).copied().unwrap_or(declaration.name);
+        let may_name_one = command.is_optimised();
+        match command {
+            Command::Declare(declaration) => {
+                declaration.name = map.get(&declaration.name).copied().unwrap_or(declaration.name);
+            }
+            Command::Other(text) if may_name_one => *text = renamed_words(*text, map),
+            _ => {}
         }
         for term in command.terms_mut() {
             *term = results[term.0 as usize];

@@ -98,13 +98,14 @@ impl Draft {
     }
 }
 
-/// An edit may give a recursive definition a variable that is declared after it.
+/// An edit may give a definition a variable that is declared after it.
 fn declare_before_definitions(script: &mut Script) {
-    let Some(start) = script.commands.iter().position(|it| matches!(it, Command::DefineRecursive(_))) else { return };
+    let is_definition = |command: &Command| matches!(command, Command::Define(_) | Command::DefineRecursive(_));
+    let Some(start) = script.commands.iter().position(is_definition) else { return };
     for place in start..script.commands.len() {
         let Command::Declare(declaration) = &script.commands[place] else { continue };
         let uses_it = |command: &Command| {
-            matches!(command, Command::DefineRecursive(_))
+            is_definition(command)
                 && declarations::symbols_under(script, command.terms().into_iter()).contains(&declaration.name)
         };
         if let Some(first) = script.commands[..place].iter().position(uses_it) {

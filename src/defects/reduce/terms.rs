@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 
 use super::edit::{Draft, Edit, takes_any_number};
 use super::search::{Search, Stop};
+use crate::smt::operator::declarations::named_by_commands;
 use crate::smt::semantics::value::BitVector;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::signature::table;
@@ -92,11 +93,12 @@ impl Search<'_> {
     }
 }
 
-/// The subterms of all assertions and recursive definitions, by their distance from the root that is nearest.
+/// The subterms of all assertions and of the definitions that cannot be expanded, by their distance from the root that is nearest.
 pub fn levels(script: &Script) -> Vec<Vec<TermId>> {
     let mut seen = vec![false; script.terms.len()];
     let recursive = script.commands.iter().filter(|it| matches!(it, Command::DefineRecursive(_)));
-    let roots = script.assertions().chain(recursive.flat_map(Command::terms));
+    let named = named_by_commands(script).map(|definition| definition.body);
+    let roots = script.assertions().chain(recursive.flat_map(Command::terms)).chain(named);
     let mut queue: VecDeque<(TermId, usize)> = roots.map(|root| (root, 0)).collect();
     let mut levels: Vec<Vec<TermId>> = Vec::new();
     while let Some((term, level)) = queue.pop_front() {
@@ -248,10 +250,14 @@ pub fn constants(draft: &mut Draft, sort: Sort) -> Vec<TermId> {
 
 /// The declared variables of this sort, in order.
 fn variables(script: &Script, sort: Sort) -> Vec<TermId> {
+    // Such a name would get into its own definition.
+    let defined: Vec<_> = named_by_commands(script).map(|definition| definition.name).collect();
     let mut found: Vec<TermId> = Vec::new();
     for level in levels(script) {
-        let is_variable =
-            |term: &TermId| matches!(script.terms.head(*term), Head::Constant(_)) && script.terms.sort(*term) == sort;
+        let is_variable = |term: &TermId| {
+            matches!(script.terms.head(*term), Head::Constant(name) if !defined.contains(&name))
+                && script.terms.sort(*term) == sort
+        };
         found.extend(level.into_iter().filter(is_variable));
     }
     // One that is declared first stands for later ones, never the other way round.

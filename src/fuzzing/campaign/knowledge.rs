@@ -70,12 +70,14 @@ impl Knowledge {
         self.reduced.iter().any(|it| it.is_subset(&operators)) || self.occurs_in(script)
     }
 
-    /// How likely a script is run. The more often a cause was met that would explain it, the less: never would hide the other
-    /// causes in the same operators.
+    /// How likely a script is run. The more often a cause was met that would explain it, or the more causes need one of its
+    /// commands, the less: never would hide the other causes in the same operators.
     pub(super) fn worth(&self, script: &Script) -> f64 {
         let signature = Signature::of(script);
         let explaining = self.met.iter().filter(|(key, _)| key.would_explain(&signature));
-        let most = explaining.map(|(_, count)| *count).max().unwrap_or(0);
+        let needing =
+            signature.needs.iter().map(|it| self.met.iter().filter(|(key, _)| key.needs.contains(it)).count());
+        let most = explaining.map(|(_, count)| *count).chain(needing).max().unwrap_or(0);
         (MET_FREELY / most as f64).min(1.0).powi(2)
     }
 

@@ -5,22 +5,28 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::setup::Setup;
+use super::triviality::{has_idle_formula, is_easy_to_guess};
 use crate::fuzzing::record::format::EvaluationRow;
 use crate::smt::generator::general::parts::{ALL, MIXED, SEEDS};
 use crate::smt::generator::{Generator, STRINGS, Swarm, logic_of};
 use crate::smt::operator::declarations::drop_unused;
+use crate::smt::operator::objectives::with_defined_objectives;
 use crate::smt::operator::type_aware::{TypeAware, Way};
 use crate::smt::operator::{Context, mutation};
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::signature::table;
 use crate::solvers::evaluate::runtime::is_solved_as_recorded;
-use crate::support::random::{FuzzRng, pick, repeats};
+use crate::support::random::{FuzzRng, chance, pick, repeats};
 
 /// What a candidate or a refused script is charged beside its runs, in limits. Finding a candidate's cause takes about that.
 const PENALTY: f64 = 0.25;
 /// Most reported regressions are in these theories, where a tiny script can be hard. They begin with so many times the share.
 const OFTEN_REPORTED: [&str; 4] = [STRINGS, "string-functions", "nonlinear-integers", "nonlinear-reals"];
 const REPORTED_FACTOR: f64 = 3.0;
+/// How likely a generated script may have a formula like `(< x x)`, and how likely it is one whose model is hard to guess.
+/// Solvers fail on some of the easiest scripts too.
+const IDLE: f64 = 0.1;
+const HARD: f64 = 0.6;
 /// The name of the source of layered formulas.
 const LAYERED: &str = "layered";
 /// A mutant of a seed gets one more mutation with this probability, up to so many more.
@@ -142,7 +148,11 @@ impl Schedule {
         let Source { name, maker, .. } = &self.sources[index];
         let script = match maker {
             Maker::Family(place) => {
-                let mut script = setup.general.families[*place].script(rng);
+                let (may_idle, is_hard, guesses) = (chance(rng, IDLE), chance(rng, HARD), &mut rng.clone());
+                let is_wanted =
+                    |it: &Script| (may_idle || !has_idle_formula(it)) && !(is_hard && is_easy_to_guess(it, guesses));
+                let script = setup.general.families[*place].script(is_wanted, rng);
+                let mut script = with_defined_objectives(&script).unwrap_or(script);
                 drop_unused(&mut script);
                 script
             }

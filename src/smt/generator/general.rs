@@ -25,8 +25,10 @@ use crate::support::random::{FuzzRng, pick};
 use draft::Draft;
 use parts::Part;
 
-/// Texts that are drawn for one script. Our reader refuses a few that solvers take, such as some lambdas.
+/// Features that are drawn for one script, at most. Our reader refuses a few that solvers take, such as some lambdas.
 const ATTEMPTS: usize = 16;
+/// Scripts with the same features among which one is chosen.
+const CHOICES: usize = 8;
 
 /// A kind of script that gets its own share of the time.
 #[derive(Debug)]
@@ -38,8 +40,9 @@ pub(crate) struct Family {
 }
 
 impl Family {
-    pub(crate) fn script(&self, rng: &mut FuzzRng) -> Script {
-        script_of(&self.vocabulary, rng)
+    /// The first of a few scripts that is wanted, or else the last. They have the same features, so the choice favours none.
+    pub(crate) fn script(&self, is_wanted: impl FnMut(&Script) -> bool, rng: &mut FuzzRng) -> Script {
+        script_of(&self.vocabulary, is_wanted, rng)
     }
 }
 
@@ -86,12 +89,24 @@ impl General {
 /// Its scripts have only declarations and assertions, so that several can be joined.
 impl Generator for General {
     fn generate_into(&self, script: &mut Script, rng: &mut FuzzRng) {
-        *script = pick(rng, &self.plain).map(|vocabulary| script_of(vocabulary, rng)).unwrap_or_default();
+        *script = pick(rng, &self.plain).map(|vocabulary| script_of(vocabulary, |_| true, rng)).unwrap_or_default();
     }
 }
 
-fn script_of(vocabulary: &Vocabulary, rng: &mut FuzzRng) -> Script {
-    (0..ATTEMPTS).find_map(|_| read(&Draft::new(vocabulary, rng).script())).unwrap_or_default()
+fn script_of(vocabulary: &Vocabulary, mut is_wanted: impl FnMut(&Script) -> bool, rng: &mut FuzzRng) -> Script {
+    let attempt = |_| {
+        let mut draft = Draft::new(vocabulary, rng);
+        draft.draw_rules();
+        let mut script = read(&draft.script())?;
+        for _ in 1..CHOICES {
+            if is_wanted(&script) {
+                break;
+            }
+            script = read(&draft.script()).unwrap_or(script);
+        }
+        Some(script)
+    };
+    (0..ATTEMPTS).find_map(attempt).unwrap_or_default()
 }
 
 fn read(text: &str) -> Option<Script> {

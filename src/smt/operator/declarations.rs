@@ -7,7 +7,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use crate::smt::smtlib::annotation::name_in;
 use crate::smt::smtlib::lexer::{Lexer, TokenKind};
 use crate::smt::smtlib::printer::write_symbol;
-use crate::smt::smtlib::script::{Command, Declaration, Script};
+use crate::smt::smtlib::script::{Command, Declaration, Definition, Script};
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{Head, TermId, Terms};
@@ -77,7 +77,7 @@ pub(super) fn words_of(text: Symbol) -> impl Iterator<Item = (Range<usize>, Symb
 }
 
 /// Text that is kept as it is written, with other names for some of its symbols.
-pub(super) fn renamed_words(text: Symbol, names: &FxHashMap<Symbol, Symbol>) -> Symbol {
+pub(crate) fn renamed_words(text: Symbol, names: &FxHashMap<Symbol, Symbol>) -> Symbol {
     let mut renamed = String::new();
     let mut done = 0;
     for (place, word) in words_of(text) {
@@ -116,6 +116,7 @@ pub fn drop_unused(script: &mut Script) {
             _ => {}
         }
     }
+    roots.extend(named_by_commands(script).map(|definition| definition.body));
     let used = if defines { symbols_with_definitions(script, roots) } else { symbols_under(script, roots.into_iter()) };
     // A command that is kept as text may name anything.
     let named: FxHashSet<&str> = verbatim.iter().flat_map(|text| text.as_str().split(separates)).collect();
@@ -129,6 +130,16 @@ pub fn drop_unused(script: &mut Script) {
         Command::DefineRecursive(list) => list.iter().any(|each| is_used(each.name)),
         _ => true,
     });
+}
+
+/// The definitions that a command names which is kept as text, as in `(maximize cost)`.
+pub(crate) fn named_by_commands(script: &Script) -> impl Iterator<Item = &Definition> {
+    let texts = script.commands.iter().filter_map(|it| if let Command::Other(text) = it { Some(*text) } else { None });
+    let words: FxHashSet<Symbol> = texts.flat_map(words_of).map(|(_, word)| word).collect();
+    script.commands.iter().filter_map(move |command| match command {
+        Command::Define(definition) if words.contains(&definition.name) => Some(definition),
+        _ => None,
+    })
 }
 
 /// The symbols under `roots`, and under the bodies of the definitions that those need.
@@ -271,4 +282,19 @@ pub fn declare(script: &mut Script, name: Symbol, sort: Sort) {
 pub fn assertion_indices(script: &Script) -> Vec<usize> {
     let is_assertion = |index: &usize| matches!(script.commands[*index], Command::Assert(_));
     (0..script.commands.len()).filter(is_assertion).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
+
+    #[test]
+    fn a_definition_that_only_an_objective_names_keeps_its_variables() {
+        let read = |text: &str| parse(text, "", &ParseOptions::default()).expect("a script").compacted();
+        let needed = "(declare-const a Int)(define-fun cost () Int (+ a 1))(maximize cost)";
+        let mut script = read(&format!("(declare-const b Int)(define-fun other () Int b){needed}"));
+        drop_unused(&mut script);
+        assert_eq!(script.compacted(), read(needed));
+    }
 }

@@ -5,6 +5,7 @@ pub mod declarations;
 pub(crate) mod local;
 pub mod mutation;
 pub mod normal;
+pub(crate) mod objectives;
 pub mod offspring;
 pub mod position;
 pub mod seed;

@@ -136,14 +136,15 @@ fn expanded(
 }
 
 fn expand_definitions(script: &mut Script, most: usize) -> Option<()> {
-    // A function that is given as an argument keeps its definition.
+    // A function that is given as an argument keeps its definition, and so does an objective.
     let alone = declarations::standing_alone(script);
-    let is_value = |definition: &Definition| !definition.parameters.is_empty() && alone.contains(&definition.name);
+    let named: Vec<_> = declarations::named_by_commands(script).map(|definition| definition.name).collect();
+    let stays = |it: &Definition| (!it.parameters.is_empty() && alone.contains(&it.name)) || named.contains(&it.name);
     let definitions: Vec<Definition> = script
         .commands
         .iter()
         .filter_map(|command| match command {
-            Command::Define(definition) if !is_value(definition) => Some(definition.clone()),
+            Command::Define(definition) if !stays(definition) => Some(definition.clone()),
             _ => None,
         })
         .collect();
@@ -151,7 +152,7 @@ fn expand_definitions(script: &mut Script, most: usize) -> Option<()> {
     for definition in definitions.iter().rev() {
         each_term(script, |terms, root| inlined(terms, root, definition, most))?;
     }
-    script.commands.retain(|command| !matches!(command, Command::Define(definition) if !is_value(definition)));
+    script.commands.retain(|command| !matches!(command, Command::Define(definition) if !stays(definition)));
     Some(())
 }
 

@@ -80,6 +80,16 @@ impl Command {
         self.is_other("check-sat-using")
     }
 
+    /// Whether it is Z3's `minimize` or `maximize`.
+    pub(crate) fn is_objective(&self) -> bool {
+        self.is_other("minimize") || self.is_other("maximize")
+    }
+
+    /// Whether it is an objective or a soft assertion.
+    pub(crate) fn is_optimised(&self) -> bool {
+        self.is_objective() || self.is_other("assert-soft")
+    }
+
     /// Whether it asks for an answer.
     pub(crate) fn is_query(&self) -> bool {
         matches!(self, Command::CheckSat | Command::CheckSatAssuming(_)) || self.has_tactic()

@@ -8,8 +8,9 @@ use crate::smt::smtlib::sort::Sort;
 const CHECK: &str = "(check-sat)";
 
 impl Draft<'_> {
-    pub(super) fn script(mut self) -> String {
-        self.draw_rules();
+    /// A script by the rules that were drawn. Each call gives another.
+    pub(super) fn script(&mut self) -> String {
+        let (declarations, variables) = (self.declarations.clone(), self.variables.len());
         let formulas = if self.has(Construct::Horn) { self.horn_clauses() } else { self.formulas() };
         let (mut commands, mut assumptions) = (Vec::new(), Vec::new());
         let (last, mut is_pushed) = (formulas.len() - 1, false);
@@ -44,7 +45,10 @@ impl Draft<'_> {
             CHECK.to_owned()
         };
         let settings = self.settings();
-        [settings, self.declarations, commands, objectives, vec![question]].concat().join("\n")
+        let declarations = std::mem::replace(&mut self.declarations, declarations);
+        self.variables.truncate(variables);
+        self.earlier.clear();
+        [settings, declarations, commands, objectives, vec![question]].concat().join("\n")
     }
 
     fn formulas(&mut self) -> Vec<String> {

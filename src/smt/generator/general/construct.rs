@@ -31,7 +31,7 @@ pub(super) enum Construct {
     Options,
 }
 
-/// How likely a script has each construct, unless its part says otherwise. About one script in three has no command or
+/// How likely a script has each construct, unless its part says otherwise. About one script in four has no command or
 /// definition, and few have more than two.
 pub(super) const LIKELIHOODS: [(Construct, f64); 21] = [
     (Construct::Extensions, 0.3),
@@ -46,7 +46,7 @@ pub(super) const LIKELIHOODS: [(Construct, f64); 21] = [
     (Construct::Lambdas, 0.3),
     (Construct::Horn, 0.0),
     (Construct::Logic, 0.3),
-    (Construct::Scopes, 0.12),
+    (Construct::Scopes, 0.25),
     (Construct::Assumptions, 0.05),
     (Construct::Objectives, 0.1),
     (Construct::SoftAssertions, 0.02),

@@ -26,6 +26,10 @@ impl Draft<'_> {
         for _ in 0..if self.chance(0.25) { 2 } else { 1 } {
             let Some(topic) = self.topic() else { continue };
             self.add_sort(topic);
+            // Without a product or quotient, a script of a nonlinear logic would be one of the linear logic.
+            if self.vocabulary.is_limited && !self.has(Construct::Linear) {
+                self.add_operator(topic, |it| it.linear);
+            }
             let needs_function = self.size > 3;
             self.add_operator(topic, |it| {
                 let fits = !needs_function || it.result.ground() != Some(Sort::BOOL);

@@ -8,7 +8,7 @@ use crate::smt::smtlib::sort::Sort;
 use crate::support::random::{FuzzRng, between, chance, pick};
 
 /// A script has a few operators. Their number doubles again and again with this probability, up to the second number.
-const DOUBLING: f64 = 0.3;
+const DOUBLING: f64 = 0.2;
 const LARGEST: u32 = 96;
 
 /// A way to make a term of others: an operator or a function, at ground sorts.

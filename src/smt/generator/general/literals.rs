@@ -42,9 +42,9 @@ impl Draft<'_> {
 
     fn magnitude(&mut self) -> u64 {
         match self.between(0, 19) {
-            0 => (1_u64 << self.between(4, 33)) - u64::from(self.between(0, 1)),
-            1 => self.between(0, 1000).into(),
-            2..=5 => self.between(0, 10).into(),
+            0..=1 => (1_u64 << self.between(4, 33)) - u64::from(self.between(0, 1)),
+            2 => self.between(0, 1000).into(),
+            3..=6 => self.between(0, 10).into(),
             _ => self.between(0, 2).into(),
         }
     }

@@ -21,7 +21,7 @@ fn scripts(name: &str, count: u32, accepts: &dyn Fn(&Script) -> bool) -> Vec<Scr
     let general = General::new(&Vocabulary::accepted(&fragment(), &parts, settings, accepts), &parts, &fragment());
     (0..count)
         .zip(general.families.iter().cycle())
-        .map(|(slot, family)| family.script(&mut rng_for(1, 0, slot)))
+        .map(|(slot, family)| family.script(|_| true, &mut rng_for(1, 0, slot)))
         .collect()
 }
 
@@ -30,7 +30,12 @@ fn nearly_every_text_is_well_sorted_and_stays_within_its_logic() {
     let whole = Vocabulary::accepted(&fragment(), &parts::of(parts::ALL), Settings::default(), &|_| true);
     for part in parts::of(parts::ALL) {
         let vocabulary = whole.within(part, &fragment()).expect(part.name);
-        let texts = (0..300).map(|slot| Draft::new(&vocabulary, &mut rng_for(1, 0, slot)).script());
+        let texts = (0..150).flat_map(|slot| {
+            let rng = &mut rng_for(1, 0, slot);
+            let mut draft = Draft::new(&vocabulary, rng);
+            draft.draw_rules();
+            [draft.script(), draft.script()]
+        });
         let (good, bad): (Vec<String>, Vec<String>) = texts.partition(|text| read(text).is_some());
         assert!(bad.len() <= 3, "{}: {bad:#?}", part.name);
         let Some(mut limits) = part.limits(&fragment()) else { continue };

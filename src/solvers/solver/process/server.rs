@@ -34,6 +34,8 @@ const LIBRARY: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/fork_server.so"
 /// The numbers under which a server finds its socket and the library.
 const CONTROL_DESCRIPTOR: RawFd = 198;
 const LIBRARY_DESCRIPTOR: RawFd = 199;
+/// The variable with the settings of the C library. Versions before 2.35 ignore ours.
+const TUNABLES: &str = "GLIBC_TUNABLES";
 /// How long a server may take to reply before it counts as dead.
 const PATIENCE: Duration = Duration::from_secs(10);
 
@@ -117,6 +119,9 @@ impl Server {
             .env("LD_PRELOAD", format!("/proc/self/fd/{LIBRARY_DESCRIPTOR}"))
             // Or each child would look the same symbols up again.
             .env("LD_BIND_NOW", "1");
+        // Without a preamble each child sets the solver up, and Z3 then fills 16 MB. Huge pages save two thirds of such a run.
+        let wants_huge_pages = preamble.is_empty() && std::env::var_os(TUNABLES).is_none();
+        let command = if wants_huge_pages { command.env(TUNABLES, "glibc.malloc.hugetlb=1") } else { command };
         let (Child { pid, stdout, stderr, .. }, cgroup) = spawn_lasting(command)?;
         let line = Line { control, group: Group::new(pid, None, cgroup), counted: Duration::ZERO, is_broken: false };
         LIVING.fetch_add(1, Ordering::Relaxed);
