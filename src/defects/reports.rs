@@ -15,7 +15,7 @@ pub(crate) mod markdown;
 pub mod severity;
 
 pub use candidate::{DefectRecord, DefectState};
-pub(crate) use cause::{CauseReport, Certainty, Culprit, Joined};
+pub(crate) use cause::{CauseReport, Certainty, Culprit, Joined, Onset};
 pub(crate) use defect::{DefectReport, Evidence};
 pub use defect::{Member, PatternReport};
 pub use list::{Conditions, Dropped, Reason, Stopped};

@@ -9,8 +9,10 @@ use std::time::{Duration, Instant};
 use anyhow::{bail, ensure};
 
 use super::task::TaskRun;
+use super::{ExperimentError, Phase, TaskState};
 use crate::defects::oracle::OracleError;
 use crate::solvers::solver::process::{self, Command, Interrupt, Limits};
+use crate::support::storage::RunDirectory;
 use crate::support::storage::file::remove_folder;
 use crate::support::storage::names::DEFECTS;
 
@@ -60,6 +62,18 @@ impl FuzzProcess<'_> {
             .arg("--out")
             .arg(self.out))
     }
+}
+
+/// The state of a task whose `fuzz` writes to `out`, within `root`. `marks` are files in `root`, each with the phase that it
+/// begins, the latest first.
+pub(super) fn state(root: &Path, out: &str, marks: &[(&str, Phase)]) -> Result<TaskState, ExperimentError> {
+    let running = RunDirectory::is_in_use(root);
+    let marked = marks.iter().find(|(name, _)| root.join(name).is_file()).map(|(_, phase)| *phase);
+    // A search that was stopped begins again.
+    let Some(phase) = marked.or(running.then_some(Phase::Searching)) else { return Ok(TaskState::waiting()) };
+    let mut state = TaskState { phase, running, ..TaskState::waiting() };
+    state.count_generations(&root.join(out))?;
+    Ok(state)
 }
 
 /// Does the work, and notes when each entry of the folder appears. Dates of files would not do: a run writes its reports again.

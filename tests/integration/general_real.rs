@@ -54,6 +54,39 @@ fn a_cause_names_the_command_that_it_needs_and_the_others_are_dropped() {
 }
 
 #[test]
+fn the_term_of_an_objective_is_reduced_and_only_z3_gets_its_test() {
+    let script = "(declare-const a Int)(declare-const b Int)(declare-const c Int)\
+        (define-fun unused () Int (abs c))\
+        (assert (> 4 (mod b 6) b))(maximize (+ 0 (* 1 (mod 0 a))))(check-sat)";
+    let folder = Folder::new(script, &["z3@5.0.0", "z3@4.16.0", "cvc5@1.4.2"]);
+    let limit = option(limit_for("z3@4.16.0", script, Duration::from_millis(500)));
+    let solvers = "--target z3@5.0.0 --reference z3@4.16.0";
+    folder.run(&format!("triage a.smt2 {solvers} --limit {limit} --confirm-limit {limit} --no-explain --out t"));
+    let reduced = folder.read("t/clusters/001/reduced.smt2");
+    has(&reduced, &["(maximize var0)"]);
+    has(&folder.read("t/clusters/001/report.md"), &["`mod` and an objective", "No optimum was checked"]);
+    assert!(!["unused", "(* 1", "(+ 0"].iter().any(|it| reduced.contains(it)), "{reduced}");
+    folder.run("export t --format z3 --out tests");
+    folder.run("regress tests --target z3@4.16.0");
+    has(&folder.ends(2, "export t --format cvc5 --out others"), &["cvc5 cannot read it"]);
+}
+
+#[test]
+fn a_report_names_the_release_that_is_set_up_at_which_a_script_turns_slow() {
+    let script =
+        |formula| format!("(declare-const x Int)(declare-const y Int)(assert {formula})(maximize x)(check-sat)");
+    let folder = Folder::new("", &["z3@4.15.4", "z3@4.16.0", "z3@5.0.0"]);
+    folder.write("a.smt2", script("(distinct x (mod x y))"));
+    let solvers = "--target z3@5.0.0 --reference z3@4.15.4";
+    let limit = option(limit_for("z3@4.15.4", &script("(distinct x (mod x y))"), Duration::from_millis(500)));
+    let list =
+        folder.json(&format!("triage a.smt2 {solvers} --limit {limit} --confirm-limit {limit} --no-explain --out t"));
+    assert_eq!(list["defects"][0]["cause"]["onset"], serde_json::json!({ "good": "4.16.0", "bad": "5.0.0" }), "{list}");
+    has(&folder.read("t/clusters/001/report.md"), &["version 4.16.0 answers the script and 5.0.0 does not"]);
+    has(&folder.read("t/clusters/001/issue.md"), &["Last working version: 4.16.0"]);
+}
+
+#[test]
 fn a_recursion_without_a_solution_makes_no_answer_wrong() {
     // Z3 ignores the function. cvc5 finds that none satisfies the definition.
     let script =

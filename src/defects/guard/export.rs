@@ -2,20 +2,26 @@
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
+use std::time::Duration;
 
 use super::test::Test;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::each_query::{Judge, plain_query};
+use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::worth::ModelVerdict;
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::printer::{PrintError, PrintOptions, print};
-use crate::smt::smtlib::script::Command;
+use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::symbol::Symbol;
 use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::{Profiles, SolverSpec};
 use crate::solvers::solver::tactic;
+
+/// CPU time in which a solver reads a test.
+const READING: Duration = Duration::from_millis(250);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub(crate) enum Format {
@@ -55,6 +61,22 @@ impl Test {
         format == Format::Cvc5 || self.options.is_empty()
     }
 
+    /// Whether it was found in another solver than the suite's, and the suite's refuses it.
+    pub(crate) fn is_foreign_to(&self, own: &dyn Prover, interrupt: &Interrupt) -> Result<bool, OracleError> {
+        let profile = self.found_in.as_ref().and_then(|it| Profiles::built_in().get(it).ok());
+        if profile.is_none_or(|(profile, _)| profile.family() == own.family()) {
+            return Ok(false);
+        }
+        let question = Question { script: &self.without_tactics(), seed: None, limit: READING, check_model: false };
+        Ok(own.ask(&question, interrupt)?.timed.answer.is_refusal())
+    }
+
+    fn without_tactics(&self) -> Script {
+        let mut script = self.script.clone();
+        script.commands.iter_mut().filter(|it| it.has_tactic()).for_each(|it| *it = Command::CheckSat);
+        script
+    }
+
     /// The name of its files. Numbers of defects repeat from run to run, and the tests of all runs go into one suite.
     pub(crate) fn exported_name(&self) -> String {
         format!("fuzz-{:08x}", canonical_hash(&self.script) as u32)
@@ -69,7 +91,7 @@ impl Test {
         let profile = self.found_in.as_ref().and_then(|it| Profiles::built_in().get(it).ok());
         let checks_model = self.checks_model && self.found_in.is_some() && answers == [Answer::Sat];
         let arguments = self.found_in.iter().flat_map(SolverSpec::arguments).map(String::as_str);
-        let (mut script, mut head) = (self.script.clone(), String::new());
+        let mut head = String::new();
         if format == Format::Z3 {
             let arguments = profile
                 .iter()
@@ -81,18 +103,18 @@ impl Test {
                 let bar = if value.contains(' ') { "|" } else { "" };
                 let _ = writeln!(head, "(set-option :{name} {bar}{value}{bar})");
             }
-            let text = print(&script, Dialect::SmtLib26, &PrintOptions::default())?;
+            let text = print(&self.script, Dialect::SmtLib26, &PrintOptions::default())?;
             let text = tactic::asked(&text, self.found_in.as_ref().and_then(SolverSpec::tactic));
             return Ok(vec![
                 ("smt2", head + &text),
                 ("expected.out", answers.iter().flat_map(|it| [it.name(), "\n"]).collect()),
             ]);
         }
+        let mut script = self.without_tactics();
         // Without a logic cvc5 warns, and its suite compares standard error too.
         if script.logic().is_none() {
             script.commands.insert(0, Command::SetLogic(Symbol::new("ALL")));
         }
-        script.commands.iter_mut().filter(|it| it.has_tactic()).for_each(|it| *it = Command::CheckSat);
         let text = print(
             &script,
             Dialect::SmtLib26,

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::defects::explain::Location;
 use crate::defects::oracle::needs::Need;
+use crate::solvers::solver::profile::Version;
 use crate::support::markdown::{cell, code, fenced, plain};
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -30,6 +31,8 @@ pub(crate) struct CauseReport {
     /// Options with which the target answers.
     pub(crate) cures: Vec<String>,
     pub(crate) culprit: Option<Culprit>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) onset: Option<Onset>,
     /// The function in which the target loops.
     pub(crate) function: Option<String>,
     /// Beside each member.
@@ -73,6 +76,9 @@ impl CauseReport {
         }
         if let Some(culprit) = &self.culprit {
             let _ = write!(cause, "\n\nBisection: {}.", plain(&culprit.to_string()));
+        } else if let Some(Onset { good, bad }) = &self.onset {
+            let [good, bad] = [good, bad].map(|version| plain(version.as_str()));
+            let _ = write!(cause, "\n\nIn short runs, version {good} answers the script and {bad} does not.");
         }
         if !self.cures.is_empty() {
             let _ = write!(
@@ -109,6 +115,20 @@ pub(crate) enum Certainty {
 impl fmt::Display for Certainty {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.serialize(f)
+    }
+}
+
+/// Two versions between which a script begins to fail. Unlike a [`Culprit`], it leaves out the releases that are not set up.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) struct Onset {
+    pub(crate) good: Version,
+    pub(crate) bad: Version,
+}
+
+impl Onset {
+    /// Whether one change can lie in both ranges.
+    pub(crate) fn overlaps(&self, other: &Onset) -> bool {
+        self.good < other.bad && other.good < self.bad
     }
 }
 

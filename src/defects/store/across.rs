@@ -19,10 +19,17 @@ impl From<&CauseReport> for Signature {
             operators: cause.operators.clone(),
             needs: cause.needs.clone(),
             known_limit: cause.known_limit,
+            onset: cause.onset.clone(),
             theory: cause.theory.clone(),
             ..Signature::default()
         }
     }
+}
+
+/// The rule that a run has between releases, in either direction. Keys without operators say too little for it.
+fn is_same_cause(one: &Signature, other: &Signature) -> bool {
+    let is_cured_alike = !one.operators.is_empty() && (one.is_cured_like(other) || other.is_cured_like(one));
+    (is_cured_alike && !one.begins_elsewhere(other)) || (one.known_limit && other.known_limit)
 }
 
 /// The positions of each cause's defects, in the order given. Defects of one run are never joined: the run has more evidence.
@@ -35,7 +42,7 @@ pub(crate) fn across_runs(defects: &[OfRun<'_>]) -> Vec<Vec<usize>> {
         let is_same = |cause: &&mut Vec<usize>| {
             let keys = defects[cause[0]].key.as_ref().zip(defect.key.as_ref());
             cause.iter().all(|&it| defects[it].run != defect.run && defects[it].target == defect.target)
-                && keys.is_some_and(|(one, other)| one.is_cause_of(other))
+                && keys.is_some_and(|(one, other)| is_same_cause(one, other))
         };
         match causes.iter_mut().find(is_same) {
             Some(cause) => cause.push(position),

@@ -53,8 +53,8 @@ impl Cause {
         self.witnesses.iter().chain(&self.attributed).copied()
     }
 
-    /// Two scripts share a cause if the same intervention cures both: a commit, else a rewrite, else the removal of commands and
-    /// operators. `rewrites` is the number of causes that are missing rewrites.
+    /// Two scripts share a cause if the same intervention cures both: a commit, else a release and a rewrite, else a release and
+    /// the removal of commands and operators. `rewrites` is the number of causes that are missing rewrites.
     fn link(&self, entry: &Entry, entries: &[Entry], rewrites: usize) -> Option<Link> {
         let pair = Pair { cause: self, entry, entries };
         let same_commit = |ours: &Culprit| pair.witnesses().find_map(|it| ours.is_same_cause(it.culprit.as_ref()?));
@@ -65,7 +65,10 @@ impl Cause {
             return Some(Link::Shape);
         }
         let (Some(key), Some(signature)) = (&self.key, entry.signature()) else { return pair.by_pattern() };
-        if key.is_apart_from(signature) && !key.known_limit {
+        // Short runs are too weak a reason to report a known cause again.
+        let begins_elsewhere = self.known.is_none()
+            && pair.witnesses().filter_map(Entry::signature).any(|witness| witness.begins_elsewhere(signature));
+        if begins_elsewhere || (key.is_apart_from(signature) && !key.known_limit) {
             None
         } else if (key.known_limit || signature.known_limit) && !key.regression && !signature.regression {
             (key.known_limit == signature.known_limit).then_some(Link::KnownLimit)

@@ -20,12 +20,14 @@ pub(super) struct Pending<'a> {
     pub(super) examiner: &'a dyn Examine,
     /// Only candidates before this generation are examined.
     pub(super) generation: u32,
+    /// Only candidates that resemble at most so many causes are reduced.
+    pub(super) most_alike: usize,
 }
 
 impl Pending<'_> {
     /// The candidates that wait for a step and can take it at the same time, the most useful first.
     pub(super) fn of(&self, step: Step) -> Vec<usize> {
-        let Pending { store, examiner, generation } = *self;
+        let Pending { store, examiner, generation, .. } = *self;
         let is_open = |id: &usize| store.entries[*id].dismissed.is_none() && !store.done.contains(&(step, *id));
         let ours = || (0..store.entries.len()).filter(|&id| !store.entries[id].found.is_known).filter(is_open);
         let waiting =
@@ -122,10 +124,15 @@ impl Pending<'_> {
         cause.attributed.iter().filter(is_doubtful).map(|&(id, _)| id).collect()
     }
 
-    /// The most exact and smallest of these that share no operator: the reduction of one may attribute the others.
-    fn unrelated(&self, mut ids: Vec<usize>) -> Vec<usize> {
+    /// Those among these that share no operator: the reduction of one may attribute the others. The first ones resemble the
+    /// fewest causes, and then are the most exact and smallest. One change often shows in many forms, and would take all the time.
+    fn unrelated(&self, ids: Vec<usize>) -> Vec<usize> {
         let entries = &self.store.entries;
-        ids.sort_by_key(|&id| (entries[id].signature().map(|it| (it.vagueness(), entries[id].tokens)), id));
+        let exactness = |id: usize| entries[id].signature().map(|it| (it.vagueness(), entries[id].tokens));
+        let rank = |id: usize| (self.store.causes_like(id), exactness(id), id);
+        let mut ranked: Vec<_> = ids.into_iter().map(rank).filter(|(alike, ..)| *alike <= self.most_alike).collect();
+        ranked.sort_unstable();
+        let mut ids: Vec<usize> = ranked.into_iter().map(|(.., id)| id).collect();
         let mut taken = BTreeSet::new();
         ids.retain(|&id| entries[id].signature().iter().flat_map(|it| &it.operators).all(|name| taken.insert(name)));
         ids

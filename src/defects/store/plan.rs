@@ -2,9 +2,12 @@
 
 use super::state::Store;
 use super::steps::Step;
+use crate::defects::reports::expenses::Purpose;
 
 /// While a search runs, candidates of new causes may take this share of the solver time.
 const NEW_CAUSES: f64 = 0.75;
+/// A candidate that resembles k causes is reduced while reductions take less than this share, divided by the root of 1 + k.
+const ALIKE: f64 = 0.5;
 /// Doubtful attributions are checked while learning takes less than this share, and all others below the second.
 const DOUBTFUL: f64 = 0.6;
 const SPARE: f64 = 0.1;
@@ -24,6 +27,8 @@ pub(crate) struct Plan {
     pub(super) narrowing: f64,
     /// Candidates of this generation and later ones wait. A store has such after a power cut has shortened the run's log.
     pub(super) generation: u32,
+    /// Candidates that resemble more causes than this wait.
+    pub(super) most_alike: usize,
 }
 
 /// Where a run stands.
@@ -43,7 +48,8 @@ impl Plan {
     /// Between two generations.
     pub(crate) fn of_search(store: &Store, searched: Searched) -> Self {
         let Searched { seconds, learns, confirms, generation } = searched;
-        let share = store.learning_seconds() / (store.learning_seconds() + seconds).max(f64::MIN_POSITIVE);
+        let all = (store.learning_seconds() + seconds).max(f64::MIN_POSITIVE);
+        let (share, of_reductions) = (store.learning_seconds() / all, store.seconds_for(Purpose::Reductions) / all);
         let is_first = store.causes().next().is_none();
         let reduces = if learns { is_first || share < NEW_CAUSES } else { confirms };
         let has_spare =
@@ -65,6 +71,7 @@ impl Plan {
             left: f64::INFINITY,
             narrowing: longest_reduction(store) / 5.0,
             generation: generation.unwrap_or(u32::MAX),
+            most_alike: if learns { ((ALIKE / of_reductions).powi(2) - 1.0) as usize } else { usize::MAX },
         }
     }
 
@@ -94,7 +101,8 @@ impl Plan {
             .chain(further.iter().copied());
         let (most_seconds, steps) = (longest_reduction(store), all.filter(is_affordable).collect());
         let left = left.unwrap_or(f64::INFINITY);
-        Plan { steps, most_seconds, left, narrowing: most_seconds.min(left / 4.0), generation: u32::MAX }
+        let narrowing = most_seconds.min(left / 4.0);
+        Plan { steps, most_seconds, left, narrowing, generation: u32::MAX, most_alike: usize::MAX }
     }
 
     /// For how many candidates the budget pays a step at once, and the CPU seconds after which the reduction of each ends.

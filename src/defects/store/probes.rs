@@ -56,8 +56,7 @@ pub(crate) fn probes(
     interrupt: &Interrupt,
 ) -> Result<Vec<Script>, OracleError> {
     let Probing { searched, first_share, fresh, rng } = probing;
-    let spent =
-        store.spent().iter().find(|it| it.purpose == Purpose::FirstLooks).map_or(0.0, |it| it.spent.solver_seconds);
+    let spent = store.seconds_for(Purpose::FirstLooks);
     let allowed = (AT_ONCE_SECONDS + first_share * searched).min(FIRST_SECONDS + SHARE * searched);
     if !examiner.compares_rewrites() || spent > allowed {
         return Ok(Vec::new());

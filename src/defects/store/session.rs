@@ -2,6 +2,7 @@
 
 pub(crate) mod cores;
 mod cures;
+mod onset;
 mod narrowing;
 mod reduction;
 mod rewrites;
@@ -60,6 +61,8 @@ pub(crate) struct Solvers {
     pub(crate) reference: Solver,
     pub(crate) further: Vec<Reference>,
     pub(crate) verifiers: Vec<Solver>,
+    /// The releases between the reference and the target, oldest first.
+    pub(crate) between: Vec<Solver>,
     /// What target and reference both accept.
     pub(crate) fragment: Fragment,
 }
@@ -72,6 +75,7 @@ pub(crate) struct Session {
     pub(crate) also: Vec<InstalledProver>,
     pub(crate) explainer: Option<Explainer>,
     verifiers: Vec<InstalledProver>,
+    between: Vec<InstalledProver>,
     limits: ConfirmSettings,
     /// The patterns of `--known`.
     pub(super) known: Vec<Pattern>,
@@ -94,7 +98,7 @@ impl Session {
         known: Vec<Pattern>,
         jobs: usize,
     ) -> anyhow::Result<Self> {
-        let Solvers { target, reference, further, verifiers, fragment } = solvers;
+        let Solvers { target, reference, further, verifiers, between, fragment } = solvers;
         let setting = Setting {
             conditions: Conditions {
                 target: target.label(),
@@ -116,6 +120,7 @@ impl Session {
             also: Vec::new(),
             explainer: None,
             verifiers: verifiers.into_iter().map(InstalledProver::new).collect(),
+            between: between.into_iter().map(InstalledProver::new).collect(),
             limits,
             known,
             setting,

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::theory::theory_of;
 use crate::defects::oracle::needs::Need;
+use crate::defects::reports::Onset;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::term::{Head, TermId, Terms};
@@ -67,6 +68,9 @@ pub(crate) struct Signature {
     /// Whether that has another version number too. The two then differ in many places.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) across_releases: bool,
+    /// If releases between the two are set up.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) onset: Option<Onset>,
     /// Whether it needs a wide multiplication or division.
     pub(crate) known_limit: bool,
     /// Whether the target says `unknown` at once, instead of being slow.
@@ -130,17 +134,27 @@ impl Signature {
         !is_specific(operator) || self.operators.contains(operator) || defined.any(|it| self.operators.contains(*it))
     }
 
+    /// Whether different releases cure the two.
+    pub(super) fn begins_elsewhere(&self, other: &Signature) -> bool {
+        self.onset.as_ref().zip(other.onset.as_ref()).is_some_and(|(one, other)| !one.overlaps(other))
+    }
+
     /// Whether the two need different commands, or are about different theories. A missing rewrite shows in all.
     pub(super) fn is_apart_from(&self, other: &Signature) -> bool {
-        // The stores of releases have that theory, but no needs.
-        let is_implied = |need: &Need| *need == Need::Incremental && self.theory == "incremental";
-        (self.theory != other.theory || !self.needs.symmetric_difference(&other.needs).all(is_implied))
+        (self.theory != other.theory || !self.needs.symmetric_difference(&other.needs).all(|it| self.implies(it)))
             && [self, other].iter().all(|it| !it.theory.is_empty() && it.missing_rewrites.is_empty())
     }
 
-    /// Whether a script without a missing rewrite fails in the same way as this key, and needs all that the key needs.
+    /// Whether its theory already says that. The stores of releases have the theory, but no needs.
+    fn implies(&self, need: &Need) -> bool {
+        *need == Need::Incremental && self.theory == "incremental"
+    }
+
+    /// Whether all that cures this key also cures a script without a missing rewrite: the removal of a command or of an
+    /// operator. Both must fail in the same way.
     pub(super) fn is_cured_like(&self, script: &Signature) -> bool {
         self.missing_rewrites.is_empty()
+            && !self.is_apart_from(script)
             && self.gives_up == script.gives_up
             && self.operators.is_empty() == script.operators.is_empty()
             && self.operators.is_subset(&script.operators)
@@ -151,6 +165,16 @@ impl Signature {
         self.operators.is_subset(&script.operators)
             && self.needs.is_subset(&script.needs)
             && (self.theory == script.theory || !self.missing_rewrites.is_empty())
+    }
+
+    /// Whether two regressions between releases have anything in common that one change may have caused.
+    pub(super) fn resembles(&self, other: &Signature) -> bool {
+        self.across_releases
+            && !self.begins_elsewhere(other)
+            && (!self.operators.is_disjoint(&other.operators)
+                || !self.needs.is_disjoint(&other.needs)
+                || (self.gives_up && other.gives_up)
+                || (self.theory == other.theory && self.has_few_operators()))
     }
 
     /// Whether its theory says more about the cause than its operators do.
@@ -176,14 +200,6 @@ impl Signature {
         }
     }
 
-    /// Whether the keys of two runs name one cause.
-    pub(crate) fn is_cause_of(&self, other: &Signature) -> bool {
-        let within = |one: &Operators, other| !one.is_empty() && one.is_subset(other);
-        (self.known_limit && other.known_limit)
-            || (!self.is_apart_from(other)
-                && (within(&self.operators, &other.operators) || within(&other.operators, &self.operators)))
-    }
-
     /// Orders signatures by how exactly they point at one cause, the most exact first.
     pub(crate) fn vagueness(&self) -> (bool, bool, usize, usize) {
         (!self.sufficient, self.missing_rewrites.is_empty(), self.missing_rewrites.len(), self.operators.len())
@@ -206,9 +222,16 @@ pub(super) fn listed(operators: &Operators) -> String {
 
 impl fmt::Display for Signature {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.write_terms(f)?;
-        let needs: Vec<String> = self.needs.iter().map(Need::to_string).collect();
-        if needs.is_empty() { Ok(()) } else { write!(f, " and {}", needs.join(" and ")) }
+        let is_said = |need: &Need| self.implies(need) && !self.known_limit && self.missing_rewrites.is_empty();
+        let needs: Vec<String> = self.needs.iter().filter(|it| !is_said(it)).map(Need::to_string).collect();
+        if needs.is_empty() {
+            return self.write_terms(f);
+        }
+        if !self.operators.is_empty() || self.has_few_operators() {
+            self.write_terms(f)?;
+            f.write_str(if self.missing_rewrites.is_empty() { " and " } else { ", with " })?;
+        }
+        f.write_str(&needs.join(" and "))
     }
 }
 
@@ -225,7 +248,7 @@ impl Signature {
                 } else {
                     format!(" with {}", listed(&self.operators))
                 };
-                write!(f, "{}{operators}", self.theory.replace('-', " "))
+                write!(f, "{}{operators}", self.theory.replace('-', " ").replace("incremental", "incremental solving"))
             }
             () if self.operators.is_empty() => f.write_str("no particular operator"),
             () => f.write_str(&listed(&self.operators)),

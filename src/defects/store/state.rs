@@ -196,6 +196,13 @@ impl Store {
         self.grouping.causes.iter().filter(|cause| cause.known.is_none())
     }
 
+    /// How many unrefuted ones of those a candidate resembles.
+    pub(super) fn causes_like(&self, id: usize) -> usize {
+        let Some(signature) = self.entries[id].signature() else { return 0 };
+        let standing = self.causes().filter(|cause| !self.entries[cause.best].is_refuted());
+        standing.flat_map(|cause| &cause.key).filter(|key| signature.resembles(key)).count()
+    }
+
     /// The causes that it covers, in words.
     pub(crate) fn known(&self) -> Vec<String> {
         let known = self.grouping.causes.iter().filter(|cause| cause.known.is_some());
@@ -257,6 +264,11 @@ impl Store {
 
     pub(crate) fn patterns(&self) -> Vec<Pattern> {
         self.entries.iter().filter_map(|entry| Some(entry.pattern.as_ref()?.1.clone())).collect()
+    }
+
+    /// CPU seconds of solvers.
+    pub(super) fn seconds_for(&self, purpose: Purpose) -> f64 {
+        self.spent.iter().find(|it| it.purpose == purpose).map_or(0.0, |it| it.spent.solver_seconds)
     }
 
     pub(crate) fn spent(&self) -> &[Expense] {

@@ -150,7 +150,7 @@ pub(crate) fn is_pending(store: &Store, examiner: &dyn Examine, plan: &Plan) -> 
 }
 
 fn next(store: &Store, examiner: &dyn Examine, plan: &Plan) -> Option<(Step, Vec<usize>)> {
-    let pending = Pending { store, examiner, generation: plan.generation };
+    let pending = Pending { store, examiner, generation: plan.generation, most_alike: plan.most_alike };
     let mut steps = plan.steps.clone();
     // A long queue of scripts with one cause must not keep a new cause waiting.
     let is_overdue = store.narrowing > plan.narrowing;

@@ -9,7 +9,7 @@ use super::masking::hidden;
 use super::views::List;
 use super::*;
 use crate::defects::oracle::machine::Machine;
-use crate::defects::reports::{Conditions, Evidence};
+use crate::defects::reports::{Conditions, Evidence, Onset};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
@@ -145,6 +145,22 @@ fn between_releases_only_the_same_cure_joins_scripts() {
     add("(= (str.at a 1) a)", &|it| it.gives_up = true);
     add("(= (str.at a n) a)", &|it| it.needs.extend([crate::defects::oracle::needs::Need::Objective]));
     assert_eq!(groups(&store), [vec![0], vec![1, 2], vec![3], vec![4], vec![5]]);
+    // Each resembles its own cause. Three causes need `str.at`.
+    assert_eq!([0, 1, 2, 3].map(|id| store.causes_like(id)), [1, 3, 3, 1]);
+}
+
+#[test]
+fn scripts_that_turn_slow_at_different_releases_have_different_causes() {
+    let mut store = empty(Path::new(""));
+    for (atom, good, bad) in [(AT, "4.9", "4.10"), ("(distinct (str.at a n) a)", "4.10", "5.0"), (BOTH, "4.12", "4.13")]
+    {
+        witness(&mut store, atom, |it| {
+            let [good, bad] = [good, bad].map(|version| version.parse().expect("a version"));
+            let signature = it.form.signature.as_mut().expect("one");
+            (signature.across_releases, signature.onset) = (true, Some(Onset { good, bad }));
+        });
+    }
+    assert_eq!(groups(&store), [vec![0], vec![1, 2]]);
 }
 
 #[test]

@@ -5,12 +5,13 @@ use std::sync::Arc;
 
 use super::binary::Binary;
 use super::{Begun, Planted, names, refusal};
+use crate::experiments::fuzz_process;
 use crate::experiments::kind::{Estimate, Kind};
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::tables::Tables;
 use crate::experiments::task::{Jobs, TaskRun};
 use crate::experiments::{Adjustments, Arm, ExperimentError, ExperimentFolder, Phase, Plan, Task, TaskState};
-use crate::support::storage::{RunDirectory, read_json};
+use crate::support::storage::read_json;
 
 impl Kind for Planted {
     fn name(&self) -> &'static str {
@@ -58,20 +59,9 @@ impl Kind for Planted {
     }
 
     fn state(&self, root: &Path, _: &Task<'_>) -> Result<TaskState, ExperimentError> {
-        let (has, running) = (|name| root.join(name).is_file(), RunDirectory::is_in_use(root));
-        let phase = if has(names::FOUND) || has(names::LABELS) {
-            Phase::Finished
-        } else if has(names::ENDED) {
-            Phase::Measuring
-        } else if running {
-            Phase::Searching
-        } else {
-            // A search that was stopped begins again.
-            return Ok(TaskState::waiting());
-        };
-        let mut state = TaskState { phase, running, ..TaskState::waiting() };
-        state.count_generations(&root.join(names::RUN))?;
-        Ok(state)
+        let marks =
+            [(names::FOUND, Phase::Finished), (names::LABELS, Phase::Finished), (names::ENDED, Phase::Measuring)];
+        fuzz_process::state(root, names::RUN, &marks)
     }
 
     fn estimate(&self, _: &Plan, _: &Task<'_>, _: &TaskState) -> Result<Estimate, ExperimentError> {

@@ -4,12 +4,12 @@ use std::path::Path;
 use std::sync::Arc;
 
 use super::{Reported, names};
+use crate::experiments::fuzz_process;
 use crate::experiments::kind::{Estimate, Kind};
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::tables::Tables;
 use crate::experiments::task::{Jobs, TaskRun};
 use crate::experiments::{Adjustments, ExperimentError, ExperimentFolder, Phase, Plan, Task, TaskState};
-use crate::support::storage::RunDirectory;
 
 impl Kind for Reported {
     fn name(&self) -> &'static str {
@@ -40,17 +40,8 @@ impl Kind for Reported {
     }
 
     fn state(&self, root: &Path, _: &Task<'_>) -> Result<TaskState, ExperimentError> {
-        let (has, running) = (|name| root.join(name).is_file(), RunDirectory::is_in_use(root));
-        let phase = match () {
-            () if has(names::OUTCOMES) => Phase::Finished,
-            () if has(names::TIMES) => Phase::Measuring,
-            () if running => Phase::Searching,
-            // A search that was stopped begins again.
-            () => return Ok(TaskState::waiting()),
-        };
-        let mut state = TaskState { phase, running, ..TaskState::waiting() };
-        state.count_generations(&root.join(names::RUN))?;
-        Ok(state)
+        let marks = [(names::OUTCOMES, Phase::Finished), (names::TIMES, Phase::Measuring)];
+        fuzz_process::state(root, names::RUN, &marks)
     }
 
     fn estimate(&self, _: &Plan, _: &Task<'_>, _: &TaskState) -> Result<Estimate, ExperimentError> {

@@ -19,7 +19,7 @@ use crate::solvers::solver::fragments::{LOGIC, rejected, shared_fragment};
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::{Following, Interrupt};
 use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, find, known_profiles, probe};
+use crate::solvers::solver::provision::{Cache, find, installed_between, known_profiles, probe};
 use crate::support::failure::SolverUnusable;
 
 /// The word that asks for no instrumented solver.
@@ -60,6 +60,7 @@ pub(super) struct Roles {
     pub(super) further: Vec<Reference>,
     pub(super) instrumented: Option<Instrumented>,
     pub(super) verifiers: Vec<Solver>,
+    between: Vec<Solver>,
     /// What the user should know of them before the run begins.
     notes: Vec<String>,
 }
@@ -99,14 +100,15 @@ impl Roles {
         let coverage = cache.folder().join("coverage");
         let instrumented = instrumented.map(|solver| Instrumented::open(solver, &coverage, interrupt)).transpose()?;
         let verifiers = verifiers(&known, &cache, [&target, &reference]);
-        Ok(Roles { target, reference, further, instrumented, verifiers, notes })
+        let between = installed_between(&reference, &target, &known, &cache);
+        Ok(Roles { target, reference, further, instrumented, verifiers, between, notes })
     }
 
     /// Puts them to work.
     pub(super) fn into_bench(self, config: &RunConfig, jobs: usize) -> anyhow::Result<Bench> {
-        let Roles { target, reference, further, instrumented, verifiers, .. } = self;
+        let Roles { target, reference, further, instrumented, verifiers, between, .. } = self;
         let fragment = shared_fragment(&target, &reference, generator::logic_of(&config.generator).unwrap_or(LOGIC))?;
-        Bench::new(Solvers { target, reference, further, verifiers, fragment }, instrumented, config, jobs)
+        Bench::new(Solvers { target, reference, further, verifiers, between, fragment }, instrumented, config, jobs)
     }
 
     /// What the user should know of the solvers before the run begins.

@@ -38,11 +38,17 @@ impl Export {
         let verifiers: Vec<_> =
             installed_verifiers(&self.suite.profiles()?, &Cache::locate()?).map(InstalledProver::new).collect();
         let provers: Vec<&dyn Prover> = verifiers.iter().map(|it| it as &dyn Prover).collect();
+        let suite = if self.format == Format::Z3 { "z3" } else { "cvc5" };
+        let own = verifiers.iter().find(|it| it.solver().spec.name == suite);
         new_folder(&self.out)?;
         let mut names = BTreeSet::new();
         for test in &tests {
             if !test.fits(self.format) {
                 say!("warning: {} is left out, because its answers may depend on its COMMAND-LINE", test.name);
+                continue;
+            }
+            if own.map_or(Ok(false), |own| test.is_foreign_to(own, interrupt))? {
+                say!("warning: {} is left out, because {suite} cannot read it", test.name);
                 continue;
             }
             let Some(answers) = test.verified_answers(Judge { provers: &provers, limit: test.limit, interrupt })?

@@ -11,7 +11,7 @@ use crate::fuzzing::record::read_config;
 use crate::solvers::solver::fragments::{LOGIC, shared_fragment};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, ProvisionError, find, find_working, known_profiles};
+use crate::solvers::solver::provision::{Cache, ProvisionError, find, find_working, installed_between, known_profiles};
 
 /// The confirm limit by default, as a multiple of the limit.
 const CONFIRM_FACTOR: u32 = 4;
@@ -36,6 +36,7 @@ pub(super) fn session(args: &TriageRequest, known: Vec<Pattern>, interrupt: &Int
         further: further_references(&names, |name| Ok(working(&SolverSpec::parse(name)?)?))?,
         fragment: shared_fragment(&target, &reference, LOGIC)?,
         verifiers: verifiers(&profiles, &cache, [&target, &reference]),
+        between: installed_between(&reference, &target, &profiles, &cache),
         target,
         reference,
     };

@@ -54,7 +54,10 @@ impl List {
             logic: defect.logic,
             versions: defect.versions.as_ref(),
         };
-        let history = issue.history(self.target.has_versions.then_some(&self.conditions.reference));
+        let mut history = issue.history(self.target.has_versions.then_some(&self.conditions.reference));
+        if let Some(onset) = &defect.cause.onset {
+            history.add(onset);
+        }
         let markdown = issue.markdown(&history) + "\n### Cause\n\n" + &defect.cause.explanation();
         Some(Text { markdown, is_regression: history.is_regression() || defect.cause.culprit.is_some() })
     }

@@ -5,12 +5,15 @@ use std::fmt;
 use super::Issue;
 use crate::defects::matrix::Verdict;
 use crate::defects::oracle::performance::Step;
+use crate::defects::reports::cause::Onset;
 use crate::solvers::solver::profile::{Profiles, SolverSpec, Version};
 
-/// The older versions that were asked, oldest first, each with its verdict and CPU seconds.
+/// The older versions that were asked, oldest first, each with its verdict and CPU seconds, if these are known.
 pub(crate) struct History {
-    older: Vec<(Version, Verdict, f64)>,
+    older: Vec<(Version, Verdict, Option<f64>)>,
     target: String,
+    /// The target's version, if its name has one.
+    newest: Option<Version>,
 }
 
 impl Issue<'_> {
@@ -31,16 +34,28 @@ impl Issue<'_> {
         let reference = reference.map(|row| (row.solver.as_str(), Verdict::Answers, row.timed.cpu_seconds));
         let asked = self.asked().map(|(name, cell)| (name, cell.verdict, cell.seconds)).chain(reference);
         let mut older: Vec<_> =
-            asked.filter_map(|(name, verdict, seconds)| Some((older(name)?, verdict, seconds))).collect();
+            asked.filter_map(|(name, verdict, seconds)| Some((older(name)?, verdict, Some(seconds)))).collect();
         older.sort_by(|one, other| one.0.cmp(&other.0));
         History {
             older,
+            newest: target.as_ref().and_then(|it| it.version.clone()),
             target: if target.is_some_and(|it| it.is_path()) { "this build".to_owned() } else { self.version() },
         }
     }
 }
 
 impl History {
+    /// Adds the two releases that short runs have found.
+    pub(crate) fn add(&mut self, Onset { good, bad }: &Onset) {
+        for (version, verdict) in [(good, Verdict::Answers), (bad, Verdict::Slow)] {
+            if let Err(place) = self.older.binary_search_by(|(known, ..)| known.cmp(version))
+                && self.newest.as_ref().is_none_or(|newest| version < newest)
+            {
+                self.older.insert(place, (version.clone(), verdict, None));
+            }
+        }
+    }
+
     fn last_good(&self) -> Option<usize> {
         self.older.iter().rposition(|(_, verdict, _)| *verdict == Verdict::Answers)
     }
@@ -64,6 +79,7 @@ impl fmt::Display for History {
         let bad =
             self.older[last_good..].iter().find(|(_, verdict, _)| matches!(verdict, Verdict::Slow | Verdict::GivesUp));
         let bad = bad.map_or(self.target.as_str(), |(version, ..)| version.as_str());
-        write!(f, "Yes. Last working version: {good} ({seconds:.2} s); {bad} is the next version tried that fails.")
+        let seconds = seconds.map(|seconds| format!(" ({seconds:.2} s)")).unwrap_or_default();
+        write!(f, "Yes. Last working version: {good}{seconds}; {bad} is the next version tried that fails.")
     }
 }

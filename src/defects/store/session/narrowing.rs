@@ -14,6 +14,7 @@ use crate::defects::store::masking::{masked, pieces, with_assertions};
 use crate::defects::store::signature::{Operators, Signature, is_specific};
 use crate::smt::operator::declarations::assertion_indices;
 use crate::smt::operator::normal::{OPENINGS, opened};
+use crate::smt::operator::objectives::with_defined_objectives;
 use crate::smt::smtlib::script::Script;
 use crate::support::note;
 
@@ -46,6 +47,10 @@ impl Session {
             }
             narrowed = self.needed(&script, &|script| looks_slow(&careful, script, work), work)?;
         }
+        if let Some(signature) = &mut narrowed.0.signature {
+            // A defect lists the script as it was found, unless it is reduced.
+            signature.onset = self.onset(&entry.found.script.0, work)?;
+        }
         Ok((Fact::Narrowed(Box::new(narrowed.0)), narrowed.1))
     }
 
@@ -68,7 +73,8 @@ impl Session {
             ));
         }
         let found = stuck.as_ref().map_or(whole, |(_, script)| script);
-        let open = opened(found, &OPENINGS).filter(|open| open != found);
+        let defined = with_defined_objectives(found);
+        let open = opened(defined.as_ref().unwrap_or(found), &OPENINGS).filter(|open| open != found);
         let script = match open {
             Some(open) if looks_slow(slow, &open, work)? => open,
             _ => match dismissal(entry, slow, found, work)? {
@@ -136,6 +142,7 @@ impl Session {
             sufficient,
             regression,
             across_releases: regression && self.target.version() != self.references.version(),
+            onset: None,
             theory,
             gives_up: work.gives_up,
             known_limit: known_limit && !regression,
@@ -158,7 +165,7 @@ fn dismissal(
 }
 
 /// The script without the options, objectives and the like that it does not need.
-fn needed_commands(script: &Script, is_slow: IsSlow<'_>) -> Result<Script, OracleError> {
+pub(super) fn needed_commands(script: &Script, is_slow: IsSlow<'_>) -> Result<Script, OracleError> {
     Need::all_of(script).iter().take(MOST_CHECKS).try_fold(script.clone(), |script, need| {
         let without = need.removed_from(&script);
         Ok(if is_slow(&without)? { without } else { script })

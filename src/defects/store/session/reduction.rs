@@ -3,7 +3,7 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use super::narrowing::looks_slow;
+use super::narrowing::{looks_slow, needed_commands};
 use super::{SAMPLED, Session};
 use crate::defects::known::{Modulo, Pattern};
 use crate::defects::oracle::OracleError;
@@ -14,7 +14,7 @@ use crate::defects::reduce::{Ended, Reduction, reduce};
 use crate::defects::store::entry::Entry;
 use crate::defects::store::event::{Dismissal, Fact, Form, Reduced, Stored};
 use crate::defects::store::examine::{Examine, Work};
-use crate::defects::store::signature::{Operators, applications};
+use crate::defects::store::signature::{Operators, Signature, applications};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::process::Interrupt;
@@ -45,16 +45,25 @@ impl Session {
             Ok(reduction) => reduction,
             Err(why) => return Ok(entry.reduced.is_none().then_some(Fact::Dismissed(why))),
         };
-        if work.interrupt.is_set() {
+        let describe = || -> Result<_, OracleError> {
+            // A command that the larger script needed may do nothing for the reduced one.
+            let holds = |it: &Script| slow.judge(it, Rigour::Whole, work.interrupt).map(|it| it == Judgement::Holds);
+            let is_slow = |it: &Script| Ok(looks_slow(&slow, it, work)? && holds(it)?);
+            let script = needed_commands(&script, &is_slow)?;
+            let (_, missing) = self.missing_rewrites(script.clone(), &|it| looks_slow(&slow, it, work), work)?;
+            let (target, text) = (self.target.solver(), as_read(&script, &self.target).text);
+            let stacks = self.sampler.sample(target, &text, SAMPLED.min(cores.limit), &work.meter, work.interrupt)?;
+            let signature = self.signature(&script, missing, work)?;
+            let signature = Some(Signature { onset: self.onset(&script, work)?, ..signature });
+            Ok((stacks, Form { script: Stored(script), signature }))
+        };
+        let Some(described) = (!work.interrupt.is_set()).then(describe).filter(|_| !work.interrupt.is_set()) else {
             let script = Stored(unsure.map_or(script, |(reached, _)| reached));
             return Ok(Some(Fact::Narrowed(Box::new(Form { script, signature: entry.signature().cloned() }))));
-        }
-        let (_, missing_rewrites) = self.missing_rewrites(script.clone(), &|it| looks_slow(&slow, it, work), work)?;
-        let (target, text) = (self.target.solver(), as_read(&script, &self.target).text);
-        let stacks = self.sampler.sample(target, &text, SAMPLED.min(cores.limit), &work.meter, work.interrupt)?;
-        let signature = Some(self.signature(&script, missing_rewrites, work)?);
+        };
+        let (stacks, form) = described?;
         Ok(Some(Fact::Reduced(Box::new(Reduced {
-            form: Form { script: Stored(script), signature },
+            form,
             unfinished: ended != Ended::Fixpoint,
             ended_early: ended_early.load(Ordering::Relaxed),
             nearest: nearest.map(Stored),

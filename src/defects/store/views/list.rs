@@ -100,6 +100,7 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
         PatternReport { text: learned.text.clone(), slow: learned.slow, tried: learned.tried, explains }
     });
     let key = cause.key.clone().unwrap_or_default();
+    let is_reported_as_reduced = best.reported().compacted() == best.script().compacted();
     let cause_report = CauseReport {
         summary: key.to_string(),
         operators: key.operators,
@@ -111,6 +112,7 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
         theory: key.theory,
         cures,
         culprit: ids.iter().find_map(|&id| store.entries[id].culprit.clone()),
+        onset: best.signature().and_then(|it| it.onset.clone()).filter(|_| is_reported_as_reduced),
         function: best.location.as_ref().and_then(|location| location.function()).map(str::to_owned),
         joined: links.into_iter().map(|(_, link)| cause.joined(link)).collect(),
         location: best.location.as_deref().cloned(),

@@ -93,7 +93,7 @@ fn newest_release(package: &str, setup: &Setup<'_>) -> Result<Version, Provision
 }
 
 /// The solver's version for a release of its package: Z3's packages add a part, which is 0 where the version has three.
-fn version_of(release: &Version) -> Version {
+pub(super) fn version_of(release: &Version) -> Version {
     let short = release.as_str().strip_suffix(".0").filter(|_| release.part_count() == 4);
     short.and_then(|text| text.parse().ok()).unwrap_or_else(|| release.clone())
 }
