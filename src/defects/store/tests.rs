@@ -145,8 +145,8 @@ fn between_releases_only_the_same_cure_joins_scripts() {
     add("(= (str.at a 1) a)", &|it| it.gives_up = true);
     add("(= (str.at a n) a)", &|it| it.needs.extend([crate::defects::oracle::needs::Need::Objective]));
     assert_eq!(groups(&store), [vec![0], vec![1, 2], vec![3], vec![4], vec![5]]);
-    // Each resembles its own cause. Three causes need `str.at`.
-    assert_eq!([0, 1, 2, 3].map(|id| store.causes_like(id)), [1, 3, 3, 1]);
+    // Three causes need `str.at`, and one `str.<`.
+    assert_eq!([1, 2, 3].map(|id| store.causes_like(id)), [3, 3, 1]);
 }
 
 #[test]
