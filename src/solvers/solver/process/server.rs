@@ -119,7 +119,7 @@ impl Server {
             .env("LD_PRELOAD", format!("/proc/self/fd/{LIBRARY_DESCRIPTOR}"))
             // Or each child would look the same symbols up again.
             .env("LD_BIND_NOW", "1");
-        // Without a preamble each child sets the solver up, and Z3 then fills 16 MB. Huge pages save two thirds of such a run.
+        // Without a preamble each child sets the solver up, and Z3 then fills 16 MB. Huge pages save about a third of such a run.
         let wants_huge_pages = preamble.is_empty() && std::env::var_os(TUNABLES).is_none();
         let command = if wants_huge_pages { command.env(TUNABLES, "glibc.malloc.hugetlb=1") } else { command };
         let (Child { pid, stdout, stderr, .. }, cgroup) = spawn_lasting(command)?;
