@@ -2,11 +2,13 @@
 # Reproduces a folder of results/: runs its campaigns with one job, and copies every cause that they list.
 # After an interrupt it continues where it was. PROGRAM names a mulstringfuzz that is built already.
 #
-#   scripts/causes.sh causes|regressions|z3str3-hour
+#   scripts/causes.sh causes|regressions|z3str3-hour [CAMPAIGN]
+#
+# CAMPAIGN names one folder of the result, so that several can run at once.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 [[ ${1:-} =~ ^(causes|regressions|z3str3-hour)$ ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2; }
-result=$1
+result=$1 only=${2:-}
 if [ -z "${PROGRAM:-}" ]; then
     scripts/requirements.sh
     cargo build --release --locked
@@ -16,6 +18,7 @@ fi
 # campaign NAME TARGET REFERENCE BUDGET GENERATOR [OTHER VERSION OF THE TARGET…]
 campaign() {
     local run=runs/$result/$1 out=results/$result/$1 target=$2 reference=$3 budget=$4 generator=$5 cause file
+    [[ -z $only || $only == "$1" ]] || return 0
     shift 5
     "$PROGRAM" setup "$target" "$reference" "$@" >/dev/null
     if [ -d "$run" ]; then
@@ -45,6 +48,8 @@ if [ "$result" = causes ]; then
     campaign z3-bit-vectors z3@5.5.0 bitwuzla@0.10.0 2m qf-bv
     campaign cvc5-bit-vectors cvc5@1.4.2 bitwuzla@0.10.0 2m qf-bv
 elif [ "$result" = regressions ]; then
+    # The releases in between tell regressions apart.
+    "$PROGRAM" setup z3@{4.15.8,4.16.0,5.0.0,5.1.0,5.3.0,5.3.1,5.3.2,5.3.3,5.4.0,5.4.1,5.4.2} cvc5@{1.3.3,1.3.4,1.4.0,1.4.1} >/dev/null
     campaign z3 z3@5.5.0 z3@4.15.4 1h all z3@4.16.0 z3@5.4.2
     campaign cvc5 cvc5@1.4.2 cvc5@1.3.2 1h all
 else
