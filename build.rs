@@ -5,10 +5,10 @@ use std::path::PathBuf;
 fn main() {
     // The experiments are built into the program, so a new file among them must compile it again.
     println!("cargo::rerun-if-changed=experiments");
+    println!("cargo::rerun-if-changed=launchers");
     let folder = PathBuf::from(std::env::var_os("OUT_DIR").expect("cargo names the folder"));
     for (name, needed) in [("fork_server", "-ldl"), ("stack_sampler", "-lrt")] {
         let source = format!("launchers/{name}.c");
-        println!("cargo::rerun-if-changed={source}");
         // Without the user's CFLAGS: solvers have no runtime of a sanitizer.
         let mut compiler = std::process::Command::new(cc::Build::new().get_compiler().path());
         compiler.args(["-std=gnu11", "-O2", "-shared", "-fPIC", &source, needed, "-o"]);

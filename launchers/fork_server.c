@@ -31,8 +31,10 @@
 #include <sys/time.h>
 #include <unistd.h>
 
+#include "breakpoints.h"
+
 #define SCRIPT "instance.smt2"
-enum { CONTROL = 198, LIBRARY = 199 };
+enum { BLOCKS = 197, CONTROL = 198, LIBRARY = 199 };
 /* The first reply. Each request gets a child's process id, or a negative error number. */
 enum { READY = 0, HAS_THREADS = 1, HAS_TIMER = 2 };
 enum { LIMITS = 6, HUGE_PAGE = 2 << 20 };
@@ -47,18 +49,23 @@ struct request {
   uint64_t skipped;
   /* If not 0, so many blanks follow the script, and a child that asks for more has done all: it exits without tidying up. */
   uint64_t blanks;
+  /* How many breakpoints the client has listed for removal. */
+  uint64_t removed;
   char folder[PATH_MAX];
 };
 
 /* False in children, and in whatever else inherits the library. */
 static bool is_server;
+static bool has_breakpoints;
 /* The descriptor from which the solver reads the preamble. */
 static int preamble = -1;
 static struct request request;
 
 __attribute__((constructor)) static void begin(void) {
-  is_server = getenv("MULSTRINGFUZZ_SERVER") != NULL;
+  const char *kind = getenv("MULSTRINGFUZZ_SERVER");
+  is_server = kind != NULL;
   if (!is_server) return;
+  has_breakpoints = !strcmp(kind, "breakpoints");
   unsetenv("MULSTRINGFUZZ_SERVER");
   unsetenv("LD_PRELOAD");
   unsetenv("LD_BIND_NOW");
@@ -167,11 +174,13 @@ static void serve(void) {
   fflush(NULL);
   int32_t state = obstacle();
   if (state == READY) dl_iterate_phdr(copy_code, NULL);
+  if (state == READY && has_breakpoints) set_breakpoints(BLOCKS);
   reply(state);
   if (state != READY) _exit(0);
   for (pid_t client = getppid();;) {
     int descriptors[DESCRIPTORS];
     receive(descriptors);
+    remove_breakpoints(request.removed);
     long child = fork_into(descriptors[CGROUP]);
     if (child < 0) reply(-errno);
     if (!child) enter(descriptors, client);

@@ -28,12 +28,14 @@ pieces() {
     done
 }
 
-# The notes and counters of small programs, where GCC is there.
+# The notes and counters of small programs, and a tiny executable, where GCC is there.
 compiled_notes() {
     local folder
     folder=$(mktemp -d)
     cp tests/coverage_program/* "$folder"
     (cd "$folder" && g++ --coverage -O1 -o program main.cpp other.cpp point.c && ./program) >/dev/null 2>&1 || true
+    gcc -O1 -nostdlib -static -Wl,-n,-e,f -x c -o "$corpora/gcno/seed-executable" - \
+        <<<'int f(int n) { return n < 2 ? n : f(n - 1) + f(n - 2); }' 2>/dev/null || true
     local notes
     for notes in "$folder"/*.gcno; do
         [ -f "$notes" ] || continue

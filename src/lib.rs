@@ -52,4 +52,4 @@ pub use {
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub use compat::paths::*;
 #[doc(hidden)]
-pub use defects::store::list_of_store;
+pub use {defects::store::list_of_store, solvers::coverage::code::blocks_of_code};

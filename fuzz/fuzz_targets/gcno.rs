@@ -8,6 +8,7 @@ use mulstringfuzz::coverage::{CoverageMap, SourceFilter, gcda, gcno, read_data_f
 use mulstringfuzz_fuzz::{byte_parts, file, folder};
 
 fuzz_target!(|bytes: &[u8]| {
+    assert!(mulstringfuzz::blocks_of_code(bytes) <= bytes.len());
     let (notes, data) = byte_parts(bytes);
     let path = Path::new("fuzzed");
     if let Ok(data) = gcda::read(data, path) {

@@ -5,9 +5,11 @@ use std::time::Duration;
 use crate::defects::oracle::performance::ConfirmSettings;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::store::{Examine, Session, Solvers};
+use crate::fuzzing::blocks;
 use crate::fuzzing::campaign::{Examiner, Source};
 use crate::fuzzing::config::{RunConfig, Screening};
 use crate::fuzzing::screen::{Account, Ladder, Rungs};
+use crate::fuzzing::search::reach::CodeMap;
 use crate::fuzzing::vocabulary::Answers;
 use crate::smt::generator::general::{General, parts};
 use crate::smt::generator::{Generator, Swarm, logic_of};
@@ -15,9 +17,10 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::{Individual, Observation, Screened};
 use crate::solvers::evaluate::{Evaluate, EvaluateError, Evaluator, Fusion, Instrumented, Observe};
 use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::process::{Breakpoints, Interrupt};
 use crate::solvers::solver::provision::{ProvisionError, probe};
 use crate::support::failure::SolverUnusable;
+use crate::support::note;
 use crate::support::random::rng_for;
 
 /// Scripts on which the ladder is calibrated. They are the same for every seed.
@@ -30,6 +33,7 @@ pub(crate) struct Bench {
     pub(crate) session: Session,
     screening: Option<Screening>,
     account: Account,
+    pub(crate) breakpoints: Option<Breakpoints>,
 }
 
 impl Bench {
@@ -61,7 +65,7 @@ impl Bench {
         };
         let limits = ConfirmSettings::new(config.confirm.limit, config.limit);
         let session = Session::new(solvers, limits, config.known_patterns(), jobs)?;
-        Ok(Bench { evaluator, session, screening: None, account: Account::default() })
+        Ok(Bench { evaluator, session, screening: None, account: Account::default(), breakpoints: None })
     }
 
     /// The general generator for the parts that the run's generator names, with what its solvers accept.
@@ -137,6 +141,42 @@ impl Bench {
         Bench { screening, ..self }
     }
 
+    /// Sets breakpoints in the target of a new run that wants block coverage. The user is told if it cannot have any.
+    pub(crate) fn cover(&mut self, config: &RunConfig, interrupt: &Interrupt) -> Option<CodeMap> {
+        if !config.wants_blocks() {
+            return None;
+        }
+        let (target, references) =
+            (self.session.target.screening(interrupt), self.session.references.screening(interrupt));
+        let other_build = references.first().filter(|_| self.session.setting().has_versions);
+        let covered = blocks::cover(target.solver(), other_build, interrupt);
+        self.keep_breakpoints(covered, interrupt)
+    }
+
+    /// The same for a run that goes on, and has this map.
+    pub(crate) fn cover_again(&mut self, recorded: Option<&CodeMap>, interrupt: &Interrupt) {
+        let Some(recorded) = recorded else { return };
+        let covered =
+            blocks::cover(self.session.target.screening(interrupt).solver(), None, interrupt).and_then(|it| {
+                anyhow::ensure!(it.0.functions == recorded.functions, "its code has changed since the run began");
+                Ok(it)
+            });
+        self.keep_breakpoints(covered, interrupt);
+    }
+
+    fn keep_breakpoints(
+        &mut self,
+        covered: anyhow::Result<(CodeMap, Breakpoints)>,
+        interrupt: &Interrupt,
+    ) -> Option<CodeMap> {
+        if let (Err(why), false) = (&covered, interrupt.is_set()) {
+            note::once(&format!("{} gets no block coverage: {why:#}", self.session.target.solver().label()));
+        }
+        let code;
+        (code, self.breakpoints) = covered.ok().unzip();
+        code
+    }
+
     /// These solvers as the source of a campaign's evaluations.
     pub(crate) fn source(&self, config: &RunConfig) -> Source<'_> {
         let examiner = Examiner { solvers: &self.session, learns: config.learn, confirms: config.confirm.enabled };
@@ -165,6 +205,7 @@ impl Evaluate for Bench {
             has_versions: screening.unknown_counts,
             compares_work: screening.compares_work,
             account: &self.account,
+            breakpoints: self.breakpoints.as_ref(),
             observe: &self.evaluator.observe,
         }
         .climb(individual, is_known, interrupt)

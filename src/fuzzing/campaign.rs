@@ -19,6 +19,7 @@ mod retrace;
 mod similarity;
 mod triviality;
 mod schedule;
+mod exploration;
 mod shares;
 mod state;
 pub(crate) mod statistics;

@@ -203,7 +203,7 @@ impl RunConfig {
         if variant.needs_ladder() {
             ensure!(self.ladder, "--variant {variant} needs the ladder of limits: leave out --no-ladder");
             ensure!(
-                !parts::is_scheduled(generator),
+                *variant != Variant::Smallest || !parts::is_scheduled(generator),
                 "--generator {generator} makes all scripts itself: leave out --variant {variant}"
             );
         }
@@ -218,7 +218,7 @@ impl RunConfig {
         );
         ensure!(
             self.ladder || generator::logic_of(generator).is_some(),
-            "--generator {generator} needs the variant diverse without --no-ladder"
+            "--generator {generator} needs the variant diverse or work, without --no-ladder"
         );
         ensure!(generator != parts::SEEDS || self.seeds.is_some(), "--generator seeds needs --seeds");
         ensure!(
@@ -258,6 +258,11 @@ impl RunConfig {
     /// Whether all scripts come from sources that share the budget.
     pub(crate) fn is_scheduled(&self) -> bool {
         self.screening.is_some_and(|it| it.scheduled)
+    }
+
+    /// Whether it measures block coverage, if the target allows that.
+    pub(crate) fn wants_blocks(&self) -> bool {
+        self.variant.needs_ladder() && parts::is_scheduled(&self.generator)
     }
 
     /// The calibrated limits of the ladder, if the run has one.

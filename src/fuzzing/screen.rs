@@ -25,7 +25,7 @@ use crate::solvers::evaluate::runtime::is_valid;
 use crate::solvers::evaluate::{EvaluateError, Observe, Observed};
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::{Interrupt, Pause};
+use crate::solvers::solver::process::{Breakpoints, Interrupt, Pause};
 
 /// The references are asked about one of so many quick answers that our evaluator cannot check.
 const SAMPLED_ONE_IN: u128 = 16;
@@ -33,6 +33,9 @@ const SAMPLED_ONE_IN: u128 = 16;
 const WASTE_ONE_IN: u64 = 8;
 /// A script of at most so many tokens is nearly reduced, so its references have twice the short limit.
 const SMALL_TOKENS: u64 = 16;
+/// What a breakpoint may cost with the copy of its page, and the share of a slow run's time that its breakpoints may have.
+const BREAKPOINT_SECONDS: f64 = 40e-6;
+const BREAKPOINT_SHARE: f64 = 0.1;
 
 /// Evaluates scripts by the ladder.
 #[derive(Clone, Copy, Debug)]
@@ -48,6 +51,8 @@ pub(crate) struct Ladder<'a> {
     /// Whether the search needs the counters of both solvers, also of a script that the target answers quickly.
     pub(crate) compares_work: bool,
     pub(crate) account: &'a Account,
+    /// Those of the target, if the search has block coverage.
+    pub(crate) breakpoints: Option<&'a Breakpoints>,
     /// What else is observed of the target.
     pub(crate) observe: &'a Observe,
 }
@@ -78,16 +83,21 @@ impl Ladder<'_> {
             !is_known && referred.get_or_init(refer).as_ref().is_ok_and(|(_, timed, _)| timed.answer.is_solved())
         };
         let pause = Pause { after_seconds: first.as_secs_f64(), goes_on: &goes_on };
-        let within = |work| {
-            let step = target::Step { limit: last, most_work: work, pause: Some(pause), counts: self.compares_work };
+        let within = |most_work, breakpoints| {
+            let step =
+                target::Step { limit: last, most_work, pause: Some(pause), counts: self.compares_work, breakpoints };
             target::run(self.target, &individual.script, step, interrupt)
         };
-        let (mut run, mut of_earlier_run) = (within(last_work)?, 0.0);
+        let (mut run, mut of_earlier_run) = (within(last_work, self.breakpoints)?, 0.0);
+        let blocks = std::mem::take(&mut run.blocks);
+        if self.breakpoints.is_some() && may_be_disturbed(&run.timed, blocks.len(), first) {
+            (of_earlier_run, run) = (run.timed.cpu_seconds, within(last_work, None)?);
+        }
         // Some loops count work so fast that its limit says nothing about time: the target may even be the quicker one.
         let of_reference = referred.get().into_iter().flatten().map(|(_, timed, _)| timed.cpu_seconds);
         let too_short = of_reference.fold(pause.after_seconds, f64::max);
         if run.timed.answer == Answer::Timeout && run.work.is_some() && run.timed.cpu_seconds < too_short {
-            (of_earlier_run, run) = (run.timed.cpu_seconds, within(None)?);
+            (of_earlier_run, run) = (of_earlier_run + run.timed.cpu_seconds, within(None, None)?);
         }
         let is_open = is_beyond_judgement(&individual.script);
         if is_open && matches!(run.timed.answer, Answer::InvalidModel(_)) {
@@ -128,7 +138,10 @@ impl Ladder<'_> {
         self.account.all.fetch_add((solver_seconds * 1e6) as u64, Ordering::Relaxed);
         self.account.wasted.fetch_add((wasted * 1e6) as u64, Ordering::Relaxed);
         let observation = Observation { target: run.timed, reference, coverage, trace, solver_seconds };
-        Ok(Screened { behaviour, ..Screened::new(observation, run.work, answered_by) })
+        Ok(Screened {
+            behaviour: Behaviour { blocks, ..behaviour },
+            ..Screened::new(observation, run.work, answered_by)
+        })
     }
 
     /// Counts the first reference's work beside the target's, and says how many CPU seconds that took. An answer stands in
@@ -183,6 +196,12 @@ impl Ladder<'_> {
             () => short,
         }
     }
+}
+
+/// Whether a run may have crashed, or passed the `first` limit, only because it hit so many breakpoints.
+fn may_be_disturbed(run: &Timed, hits: usize, first: Duration) -> bool {
+    let is_slowed = hits as f64 * BREAKPOINT_SECONDS > BREAKPOINT_SHARE * run.cpu_seconds;
+    matches!(run.answer, Answer::Crash(_)) || (is_slowed && run.cpu_seconds >= first.as_secs_f64())
 }
 
 fn failure(error: OracleError) -> EvaluateError {

@@ -6,6 +6,7 @@ mod support;
 
 mod architecture;
 mod bad_input;
+mod blocks_real;
 mod campaign;
 mod campaign_real;
 mod causes;

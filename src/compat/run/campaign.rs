@@ -95,6 +95,7 @@ impl Setup<'_> {
         };
         let extensions = &Extensions::default();
         let general = &General::unasked(&config.generator, self.fragment);
+        let (code, breakpoints) = (None, None);
         let setup = convert!(
             EngineSetup,
             self,
@@ -102,7 +103,9 @@ impl Setup<'_> {
             config,
             source,
             extensions,
-            general
+            general,
+            code,
+            breakpoints
         );
         work(setup, recorder)
     }

@@ -160,6 +160,10 @@ impl Campaign<'_> {
         climbed: Climbed,
         trace_lines: Option<u64>,
     ) -> Result<(), CampaignError> {
+        if let Some(breakpoints) = self.setup.breakpoints {
+            // At once: every further script of this generation would pay for the same blocks.
+            breakpoints.count(&climbed.behaviour.blocks);
+        }
         let known = Known::new(evaluated, trace_lines, climbed.behaviour.clone());
         let evaluated = &*known.evaluated;
         // What cannot be written in the target's dialect was rejected on that ground.

@@ -6,7 +6,8 @@ use super::scheduler::{Crowded, Elites, Lineages, Nsga2, Scheduler, Slowest};
 use super::setup::Setup;
 use super::shares::Shares;
 use super::sources::{
-    Children, Extended, Fresh, Immigrants, Mutants, Probes, ScriptSource, Smallest, Storm, Stringbreak, Theories,
+    Children, Extended, Fresh, Immigrants, Mutants, Offspring, Probes, ScriptSource, Seeds, Smallest, Storm,
+    Stringbreak, Theories,
 };
 use super::state::State;
 use crate::defects::store::MOST_PROBES;
@@ -16,11 +17,13 @@ use crate::smt::operator::local::LOCAL;
 
 /// An added generator or mutator gets a slot for so many members of the population.
 const MEMBERS_PER_ADDED_SLOT: u32 = 4;
+/// Seeds fill most of the first generations, because they bring most blocks.
+const SEEDS_PER_MEMBER: u32 = 8;
 /// For searches that have no other lead.
 const PROBES: Probes = Probes { share: 1.0 };
 const FEW_PROBES: Probes = Probes { share: 0.05 };
 const LINEAGES: Lineages =
-    Lineages { survival: Nsga2(Crowded::Counters), needs_difference: true, per_complexity: true };
+    Lineages { survival: Nsga2(Crowded::Coverage), needs_difference: true, per_complexity: true };
 
 pub(crate) struct Preset<'a> {
     /// Each with its slots in a generation.
@@ -38,7 +41,7 @@ impl<'a> Preset<'a> {
         let Setup { config, extensions, .. } = *setup;
         let mut preset = of_variant(config);
         if config.is_scheduled() {
-            preset.sources = vec![(&Theories, config.population), (&FEW_PROBES, MOST_PROBES)];
+            preset.sources = scheduled_sources(setup);
             preset.adapts = false;
         }
         let slots = config.population.div_ceil(MEMBERS_PER_ADDED_SLOT);
@@ -52,6 +55,24 @@ impl<'a> Preset<'a> {
         let shares = self.sources.iter().map(|&(source, slots)| (slots, self.adapts && !source.is_enumerated()));
         State::new(setup, self.feedbacks.clone(), Shares::new(shares))
     }
+}
+
+/// The sources of a run whose generator is the general one, or the user's seeds.
+fn scheduled_sources<'a>(setup: &Setup<'_>) -> Vec<(&'a dyn ScriptSource, u32)> {
+    let RunConfig { variant, population: size, .. } = *setup.config;
+    let probes = (variant != Variant::WorkNoProbes).then_some((&FEW_PROBES as &dyn ScriptSource, MOST_PROBES));
+    let mut sources: Vec<(&dyn ScriptSource, u32)> = vec![(&Theories, size)];
+    if setup.config.wants_blocks() {
+        let has_corpus = variant.is_work() && variant != Variant::WorkNoCoverage && setup.code.is_some();
+        sources = vec![
+            (&Seeds, size.saturating_mul(SEEDS_PER_MEMBER)),
+            (&Theories, size.div_ceil(2)),
+            (if has_corpus { &Offspring::Corpus } else { &Offspring::Random }, size),
+            (if variant.is_work() { &Offspring::Population } else { &Offspring::Random }, size.div_ceil(4)),
+        ];
+    }
+    sources.extend(probes);
+    sources
 }
 
 fn of_variant<'a>(config: &RunConfig) -> Preset<'a> {

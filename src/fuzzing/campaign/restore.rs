@@ -76,7 +76,7 @@ pub(crate) fn resumed(
                 tracing::warn!(target: TOLD, "{note}");
                 setup.monitor.note(&note);
             }
-            restored => return with_schedule(restored?, recorder),
+            restored => return with_evaluations(restored?, setup, recorder),
         }
     }
     recorder.begin_anew()?;
@@ -160,13 +160,34 @@ fn known(individual: Arc<Individual>, setup: &Setup<'_>, recorder: &mut Recorder
     Ok(Known::new(evaluated, trace_lines, Behaviour::default()))
 }
 
-/// The state with its schedule and shares as the recorded generations have left them.
-fn with_schedule(mut state: State, recorder: &Recorder) -> Result<State, CampaignError> {
+/// The state with what follows from the recorded generations: schedule, shares, blocks and corpus.
+fn with_evaluations(mut state: State, setup: &Setup<'_>, recorder: &Recorder) -> Result<State, CampaignError> {
     let next = state.next_generation();
-    if state.schedule.is_some() || state.shares.adapts() {
-        for row in each_row::<EvaluationRow>(&recorder.directory().path(names::EVALUATIONS))? {
-            Some(row?).filter(|row| row.generation < next).inspect(|row| state.note_row(row));
+    if state.schedule.is_none() && !state.shares.adapts() {
+        return Ok(state);
+    }
+    // The generation of each script that was ever in the corpus.
+    let mut births = Vec::new();
+    for row in each_row::<EvaluationRow>(&recorder.directory().path(names::EVALUATIONS))? {
+        let Some(row) = Some(row?).filter(|row| row.generation < next) else { continue };
+        state.note_row(&row);
+        if setup.code.is_some() {
+            let blocks = recorded_blocks(&row, recorder)?;
+            setup.breakpoints.inspect(|breakpoints| breakpoints.count(&blocks));
+            state.exploration.note(&row, &blocks, setup);
+            births.extend(state.exploration.is_in_corpus(row.id).then_some((row.id, row.generation)));
         }
     }
+    births.retain(|&(id, _)| state.exploration.is_in_corpus(id));
+    births.dedup_by_key(|&mut (_, generation)| generation);
+    for (_, generation) in births {
+        state.exploration.keep(recorder.scripts().generation(generation)?.unwrap_or_default());
+    }
     Ok(state)
+}
+
+/// None if the log has lost the evaluation: its blocks then count as new when they are reached again.
+fn recorded_blocks(row: &EvaluationRow, recorder: &Recorder) -> Result<Vec<u32>, CampaignError> {
+    let Ok(fingerprint) = u128::from_str_radix(&row.fingerprint, 16) else { return Ok(Vec::new()) };
+    Ok(recorder.log().find_climbed(fingerprint)?.map(|(_, climbed)| climbed.behaviour.blocks).unwrap_or_default())
 }

@@ -1,15 +1,19 @@
 //! The results of a run: the population, the front, the archive, the summary.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use super::error::CampaignError;
 use super::population::Member;
 use super::run::Campaign;
 use super::statistics::{hypervolume_of_population, mean, pareto_front, timeouts};
 use super::stopping::StopReason;
+use crate::fuzzing::record::blocks::write_reach;
 use crate::fuzzing::record::format::{CoverageRow, FrontRow, Summary, tracefile};
+use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::printer::{self, PrintOptions};
-use crate::support::storage::names;
+use crate::solvers::evaluate::individual::Individual;
+use crate::support::storage::{RecordError, names};
 
 /// How a run ended.
 #[derive(Clone, Debug, PartialEq)]
@@ -44,10 +48,21 @@ impl Campaign<'_> {
                 Some(CoverageRow { file: file.to_owned(), line, count })
             })
             .collect();
+        self.write_reach()?;
         let summary = self.summary(reason, front.len());
         let tracefile = tracefile(self.setup.lines, &self.state.archive);
         self.recorder.result(&scripts, &front, &coverage, &tracefile, &summary)?;
         Ok(Report { reason, summary })
+    }
+
+    fn write_reach(&self) -> Result<(), RecordError> {
+        let (Some(code), exploration) = (self.setup.code, &self.state.exploration) else { return Ok(()) };
+        let text = |individual: &Arc<Individual>| {
+            let text = printer::print(&individual.script, Dialect::SmtLib26, &PrintOptions::default()).ok()?;
+            Some((format!("corpus-{:06}.smt2", individual.id.0), text))
+        };
+        let corpus = exploration.individuals.values().filter_map(text).collect();
+        write_reach(self.recorder.directory(), &exploration.history, exploration.changed(code).as_deref(), &corpus)
     }
 
     fn summary(&self, reason: StopReason, front_size: usize) -> Summary {

@@ -16,7 +16,7 @@ use crate::smt::operator::{Context, mutation};
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::signature::table;
 use crate::solvers::evaluate::runtime::is_solved_as_recorded;
-use crate::support::random::{FuzzRng, chance, pick, repeats};
+use crate::support::random::{FuzzRng, below, chance, pick, repeats};
 
 /// What a candidate or a refused script is charged beside its runs, in limits. Finding a candidate's cause takes about that.
 const PENALTY: f64 = 0.25;
@@ -76,7 +76,8 @@ impl Schedule {
             all.extend(has("bvadd").then(|| ("qf-bv", "bit-vectors", swarm("QF_BV"))));
         }
         all.extend(logic_of(generator).map(|logic| (LAYERED, LAYERED, swarm(logic))));
-        all.extend((!setup.seeds.is_empty()).then_some((SEEDS, SEEDS, Maker::Seeds)));
+        // A search with a corpus has sources of its own for the seeds and their offspring.
+        all.extend((!setup.seeds.is_empty() && !setup.config.wants_blocks()).then_some((SEEDS, SEEDS, Maker::Seeds)));
         let source = |(name, theory, maker)| Source { name, theory, maker, scripts: 0, seconds: 0.0, causes: 0 };
         Schedule {
             sources: all.into_iter().map(source).collect(),
@@ -91,8 +92,7 @@ impl Schedule {
         self.candidates.extend(is_candidate(row).then_some((row.id, place)));
         let source = &mut self.sources[place];
         source.scripts += 1;
-        source.seconds +=
-            row.solver_seconds + if is_candidate(row) || !row.valid { PENALTY * self.limit.as_secs_f64() } else { 0.0 };
+        source.seconds += cost(row, self.limit);
     }
 
     /// Takes in the scripts that showed the run's causes first.
@@ -137,6 +137,11 @@ impl Schedule {
         (0..count).map_while(next).collect()
     }
 
+    /// A script of any source; `None` if there is no source.
+    pub(super) fn any_script(&self, setup: &Setup<'_>, rng: &mut FuzzRng) -> Option<Script> {
+        (!self.sources.is_empty()).then(|| self.script(below(rng, self.sources.len()), u32::MAX, setup, rng).0)
+    }
+
     /// The script of this number from the source of this index, and the name of that source.
     pub(super) fn script(
         &self,
@@ -177,6 +182,11 @@ fn mutant(setup: &Setup<'_>, rng: &mut FuzzRng) -> Script {
         );
     }
     script
+}
+
+/// The CPU seconds that an evaluation is charged, in a run with this limit.
+pub(super) fn cost(row: &EvaluationRow, limit: Duration) -> f64 {
+    row.solver_seconds + if is_candidate(row) || !row.valid { PENALTY * limit.as_secs_f64() } else { 0.0 }
 }
 
 /// Whether only the reference has answered.

@@ -22,6 +22,7 @@ use crate::fuzzing::search::nsga2::tournament::by_dominance;
 use crate::fuzzing::search::nsga2::{Ranked, rank_tournament, trace_crowding};
 use crate::fuzzing::search::single_objective;
 use crate::solvers::evaluate::GLANCE;
+use crate::solvers::evaluate::behaviour::Behaviour;
 use crate::support::random::{FuzzRng, rng_for};
 
 /// The slot whose generator decides among equally slow ones: no individual's, and not that of the choice of parents.
@@ -54,7 +55,8 @@ pub(super) trait Scheduler: Sync {
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Crowded {
     Traces,
-    Counters,
+    /// Rare blocks, or the target's counters in a run without them.
+    Coverage,
     Distance,
     Never,
 }
@@ -77,13 +79,15 @@ impl Scheduler for Nsga2 {
     fn survivors(&self, contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError> {
         let (size, contenders, points) =
             (contest.setup.config.population as usize, &*contest.contenders, &contest.points);
+        let compare =
+            if contest.setup.code.is_some() { Behaviour::similarity_of_blocks } else { Behaviour::similarity };
         let similarity =
-            |one: usize, other: usize| contenders[one].known.behaviour.similarity(&contenders[other].known.behaviour);
+            |one: usize, other: usize| compare(&contenders[one].known.behaviour, &contenders[other].known.behaviour);
         Ok(match self.0 {
             // Algorithm 1, lines 2 to 5: generation 0 is sorted, and nobody is crowded out.
             _ if contest.state.generation.is_none() => ranked(points, &(0..points.len()).collect::<Vec<_>>()),
             Crowded::Traces => contest.survivors_by_traces()?,
-            Crowded::Counters => survivors(points, size, |front| trace_crowding(front, &similarity)),
+            Crowded::Coverage => survivors(points, size, |front| trace_crowding(front, &similarity)),
             Crowded::Distance => survivors(points, size, |front| distances(front, points)),
             Crowded::Never => survivors(points, size, |front| vec![0.0; front.len()]),
         })

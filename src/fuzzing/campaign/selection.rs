@@ -25,7 +25,8 @@ impl Campaign<'_> {
         }
         self.save_suspects(offspring.iter())?;
         let parents = self.state.population.len();
-        let mut contenders = self.score(offspring);
+        let mut contenders = self.score(offspring.clone());
+        self.explore(&offspring, &rows);
         for new in &mut contenders[parents..] {
             self.state.ask_stateful(new, self.setup.config);
         }
@@ -44,8 +45,8 @@ impl Campaign<'_> {
         for row in &mut rows {
             let found = contenders.iter().zip(&ranked).find(|(contender, _)| contender.known.id() == row.id);
             if let Some((contender, ranked)) = found {
-                row.coverage_score =
-                    contender.known.evaluated.observation.coverage.as_ref().map(|_| contender.coverage_score);
+                let is_measured = contender.known.coverage().is_some() || self.setup.code.is_some();
+                row.coverage_score = is_measured.then_some(contender.coverage_score);
                 row.rank = Some(ranked.rank);
                 row.crowding = ranked.crowding;
             }
@@ -73,6 +74,15 @@ impl Campaign<'_> {
         );
         self.setup.monitor.generation(&row, &self.progress());
         Ok(())
+    }
+
+    /// Takes in the blocks of a generation that is scored.
+    fn explore(&mut self, offspring: &[Known], rows: &[EvaluationRow]) {
+        let exploration = &mut self.state.exploration;
+        for (known, row) in offspring.iter().zip(rows) {
+            exploration.note(row, &known.behaviour.blocks, &self.setup);
+        }
+        exploration.keep(offspring.iter().map(|known| Arc::clone(&known.evaluated.individual)));
     }
 
     /// Adds the solver time of a generation to the totals: in slot order, so that the sum does not depend on who was ready first.
@@ -135,7 +145,11 @@ impl Campaign<'_> {
                 contender.coverage_score = contender.known.coverage().map_or(0.0, |counts| rarity.score(counts));
             }
         }
-        if contenders.iter().all(|it| it.known.coverage().is_none()) {
+        if let Some(code) = self.setup.code {
+            for contender in &mut contenders {
+                contender.coverage_score = self.state.exploration.reach.reward(&contender.known.behaviour.blocks, code);
+            }
+        } else if contenders.iter().all(|it| it.known.coverage().is_none()) {
             let scores = rarities(&contenders.iter().map(|it| &it.known.behaviour).collect::<Vec<_>>());
             contenders.iter_mut().zip(scores).for_each(|(it, score)| it.coverage_score = score);
         }

@@ -6,13 +6,14 @@ use crate::defects::store::Examine;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::LineTable;
 use crate::fuzzing::record::{ObservationLog, Recorder};
+use crate::fuzzing::search::reach::CodeMap;
 use crate::smt::generator::general::General;
 use crate::smt::generator::{Generator, Grammar};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::Evaluate;
-use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::process::{Breakpoints, Interrupt};
 use crate::solvers::trace::Trace;
 
 /// Where evaluations come from.
@@ -75,6 +76,10 @@ pub(crate) struct Setup<'a> {
     pub(crate) seeds: &'a [(String, Script)],
     /// Which line each slot of recorded counts is.
     pub(crate) lines: &'a LineTable,
+    /// The target's machine code, if the run has block coverage.
+    pub(crate) code: Option<&'a CodeMap>,
+    /// Those with which the target runs; a replay has none.
+    pub(crate) breakpoints: Option<&'a Breakpoints>,
     /// Where evaluations come from.
     pub(crate) source: Source<'a>,
     /// Eq. 3: [`trace::similarity`](crate::solvers::trace::similarity()), unless another way is to be measured beside it.

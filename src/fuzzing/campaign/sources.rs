@@ -3,11 +3,13 @@
 mod added;
 mod derived;
 mod generated;
+mod offspring;
 
 use std::ops::Range;
 
 pub(super) use derived::{Children, Mutants, Storm, Stringbreak};
-pub(super) use generated::{Extended, Fresh, Immigrants, Probes, Smallest, Theories};
+pub(super) use generated::{Extended, Fresh, Immigrants, Probes, Seeds, Smallest, Theories};
+pub(super) use offspring::Offspring;
 
 use super::scheduler::Scheduler;
 use super::setup::Setup;

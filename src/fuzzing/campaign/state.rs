@@ -4,6 +4,7 @@ use std::sync::{Arc, Mutex, OnceLock};
 
 use rustc_hash::FxHashSet;
 
+use super::exploration::Exploration;
 use super::feedback::{Feedback, Point, Sample, Stateful};
 use super::knowledge::Knowledge;
 use super::population::{Contender, Known, Member, Totals};
@@ -23,6 +24,8 @@ pub(crate) struct State {
     pub(crate) generation: Option<u32>,
     pub(crate) population: Vec<Member>,
     pub(super) archive: Archive,
+    /// Empty without block coverage.
+    pub(super) exploration: Exploration,
     /// Fingerprints of everybody who was ever bred.
     pub(super) seen: FxHashSet<u128>,
     pub(crate) next_id: u32,
@@ -51,6 +54,7 @@ impl State {
             generation: None,
             population: Vec::new(),
             archive: Archive::new(Arc::clone(&setup.lines.file_of_slot)),
+            exploration: Exploration::new(),
             seen: FxHashSet::default(),
             next_id: 0,
             totals: Totals::default(),

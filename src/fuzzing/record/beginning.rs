@@ -4,6 +4,9 @@ use std::fs;
 use std::io::{BufRead, BufReader, Read};
 use std::path::Path;
 
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
 use super::format::{Environment, LineTable};
 use crate::compat::run::screening_file;
 use crate::fuzzing::config::{RunConfig, RunOptions};
@@ -16,9 +19,9 @@ pub(super) const WORK_COLUMN: &str = "target_work";
 const LINES: &str = "lines";
 /// The seeds within `observations/`.
 const SEEDS: &str = "seeds.json";
-/// The level at which zstd compresses the line table: its default.
+/// The level at which zstd compresses tables: its default.
 const COMPRESSION_LEVEL: i32 = 3;
-/// Most bytes that a line table may be unpacked.
+/// Most bytes that a table may be unpacked.
 const LARGEST_TABLE: u64 = 1 << 28;
 
 /// Writes all of it into a new run directory; the configuration last.
@@ -32,10 +35,7 @@ pub(super) fn write(
     lines: &LineTable,
     seeds: &[(String, String)],
 ) -> Result<(), RecordError> {
-    let path = directory.path(names::OBSERVATIONS).join(LINES);
-    let json = serde_json::to_vec(lines).map_err(|error| RecordError::damaged(&path, error))?;
-    let compressed = zstd::encode_all(json.as_slice(), COMPRESSION_LEVEL).map_err(RecordError::write(&path))?;
-    write_atomically(&path, &compressed)?;
+    write_table(&directory.path(names::OBSERVATIONS).join(LINES), lines)?;
     let path = directory.path(names::OBSERVATIONS).join(SEEDS);
     let json = serde_json::to_vec(seeds).map_err(|error| RecordError::damaged(&path, error))?;
     write_atomically(&path, &json)?;
@@ -44,6 +44,22 @@ pub(super) fn write(
     // A directory that has a configuration is a run that can be resumed: what comes after it is made then too, and what
     // comes before it may be there when a new run begins (`RunDirectory::check_free`).
     write_config(directory, config)
+}
+
+/// Writes a large table as compressed JSON.
+pub(super) fn write_table(path: &Path, table: &impl Serialize) -> Result<(), RecordError> {
+    let json = serde_json::to_vec(table).map_err(|error| RecordError::damaged(path, error))?;
+    let compressed = zstd::encode_all(json.as_slice(), COMPRESSION_LEVEL).map_err(RecordError::write(path))?;
+    write_atomically(path, &compressed)
+}
+
+pub(super) fn read_table<T: DeserializeOwned>(path: &Path) -> Result<T, RecordError> {
+    let bytes = fs::read(path).map_err(RecordError::read(path))?;
+    let decoder = zstd::Decoder::new(bytes.as_slice()).map_err(|error| RecordError::damaged(path, error))?;
+    let mut json = Vec::new();
+    // One that claims to be larger ends in the middle, which is no table.
+    decoder.take(LARGEST_TABLE).read_to_end(&mut json).map_err(|error| RecordError::damaged(path, error))?;
+    serde_json::from_slice(&json).map_err(|error| RecordError::damaged(path, error))
 }
 
 /// Writes the configuration, in the place of an earlier one.
@@ -100,12 +116,7 @@ pub(crate) fn check_ladder(config: &RunConfig, root: &Path) -> Result<(), Record
 /// [`RecordError`].
 pub fn read_lines(root: &Path) -> Result<LineTable, RecordError> {
     let path = root.join(names::OBSERVATIONS).join(LINES);
-    let bytes = fs::read(&path).map_err(RecordError::read(&path))?;
-    let decoder = zstd::Decoder::new(bytes.as_slice()).map_err(|error| RecordError::damaged(&path, error))?;
-    let mut json = Vec::new();
-    // One that claims to be larger ends in the middle, which is no table.
-    decoder.take(LARGEST_TABLE).read_to_end(&mut json).map_err(|error| RecordError::damaged(&path, error))?;
-    let table: LineTable = serde_json::from_slice(&json).map_err(|error| RecordError::damaged(&path, error))?;
+    let table: LineTable = read_table(&path)?;
     if table.is_sound() { Ok(table) } else { Err(RecordError::damaged(&path, "a line has no file or no number")) }
 }
 

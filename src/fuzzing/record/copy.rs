@@ -6,7 +6,7 @@ use std::path::Path;
 use crate::support::storage::{RecordError, RunDirectory, names};
 
 /// What a replay writes besides its beginning, in the order in which a run writes it: the summary comes last.
-const OF_THE_SEARCH: [&str; 16] = [
+const OF_THE_SEARCH: [&str; 19] = [
     names::OBSERVATIONS,
     names::EVALUATIONS,
     names::GENERATIONS,
@@ -22,6 +22,9 @@ const OF_THE_SEARCH: [&str; 16] = [
     names::FRONT,
     names::COVERAGE,
     names::TRACEFILE,
+    names::BLOCKS,
+    names::CHANGED,
+    names::CORPUS,
     names::SUMMARY,
 ];
 

@@ -5,6 +5,7 @@
 //! the checkpoint are there for people and for speed. Rows are flushed one by one, whole files are replaced atomically.
 
 mod beginning;
+pub(crate) mod blocks;
 mod checkpoint;
 mod copy;
 

@@ -1,5 +1,6 @@
 //! The target's run on the ladder: its answer, what its model is worth, and its count of work.
 
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -10,8 +11,8 @@ use crate::solvers::evaluate::EvaluateError;
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::evaluate::written::{text_for, undecided_operator};
 use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::{RunOptions, Solver};
-use crate::solvers::solver::process::{Interrupt, Limits, Pause, Run};
+use crate::solvers::solver::installed::{RunOptions, Solver, Watching};
+use crate::solvers::solver::process::{Breakpoints, Covering, Interrupt, Limits, Pause, Run};
 use crate::solvers::solver::statistics::statistics;
 
 /// What the run showed.
@@ -23,6 +24,8 @@ pub(super) struct TargetRun {
     /// Whether it printed a model that satisfies the script.
     pub(super) model_holds: bool,
     pub(super) counters: BTreeMap<String, u64>,
+    /// The breakpoints that it has hit.
+    pub(super) blocks: Vec<u32>,
 }
 
 /// How one run of the ladder is limited and observed.
@@ -35,6 +38,7 @@ pub(super) struct Step<'a> {
     pub(super) pause: Option<Pause<'a>>,
     /// Whether the solver is asked for its counters.
     pub(super) counts: bool,
+    pub(super) breakpoints: Option<&'a Breakpoints>,
 }
 
 /// Runs the target with the question for a model.
@@ -44,7 +48,7 @@ pub(super) fn run(
     step: Step<'_>,
     interrupt: &Interrupt,
 ) -> Result<TargetRun, EvaluateError> {
-    let Step { limit, most_work, pause, counts } = step;
+    let Step { limit, most_work, pause, counts, breakpoints } = step;
     let asking = asking_as(script, &target.profile.model);
     let unsupported = undecided_operator(script, target).map(|operator| Answer::Unsupported(operator.to_owned()));
     let text = match unsupported.map_or_else(|| text_for(asking.as_ref().unwrap_or(script), target), Err) {
@@ -58,11 +62,15 @@ pub(super) fn run(
                 work: None,
                 model_holds: false,
                 counters: BTreeMap::new(),
+                blocks: Vec::new(),
             });
         }
     };
     let options = RunOptions { model: asking.is_some(), soft_limit: most_work, ..RunOptions::default() };
-    let (answer, run) = target.solve_pausing(&text, &Limits::cpu(limit.as_secs_f64()), pause, interrupt, options)?;
+    let hit = Cell::default();
+    let watching = Watching { pause, covering: breakpoints.map(|breakpoints| Covering { breakpoints, hit: &hit }) };
+    let (answer, run) =
+        target.solve_watching(&text, &Limits::cpu(limit.as_secs_f64()), watching, interrupt, options)?;
     let output = run.stdout_text();
     let work = output.lines().rev().find_map(|line| line.strip_prefix("(:rlimit ")?.strip_suffix(')')?.parse().ok());
     let counters = output.find("\n(:").filter(|_| counts).map(|at| statistics(&output[at..])).unwrap_or_default();
@@ -77,7 +85,7 @@ pub(super) fn run(
         },
         answer => (answer, false),
     };
-    Ok(TargetRun { timed: Timed::of(answer, &run), work, model_holds, counters })
+    Ok(TargetRun { timed: Timed::of(answer, &run), work, model_holds, counters, blocks: hit.take() })
 }
 
 /// The answer without the errors behind it: a solver has no model to print after `unsat`.

@@ -4,10 +4,12 @@
 //! by position (*slot*); everything here answers with positions, and breaks every tie by the lower position, so that a
 //! run with the same evaluations is the same run.
 
+pub(crate) mod corpus;
 pub mod elites;
 pub mod hypervolume;
 pub mod nsga2;
 mod objectives;
+pub(crate) mod reach;
 pub mod single_objective;
 mod variant;
 

@@ -36,7 +36,7 @@ pub(crate) enum Variant {
     WorkNoComplexity,
     WorkNoCrowding,
     WorkNoProbes,
-    /// A control: only fresh scripts.
+    /// A control without feedback: fresh scripts, and with the general generator or seeds also their mutants.
     Fresh,
     /// A control: only small scripts, the smallest first.
     Smallest,

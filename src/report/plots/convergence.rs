@@ -2,7 +2,7 @@
 
 use super::{HALF, WIDE, arm_stroke, line_entry, pooled};
 use crate::experiments::Discovery;
-use crate::fuzzing::record::format::GenerationRow;
+use crate::fuzzing::record::format::{BlocksRow, GenerationRow};
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry};
 use crate::report::figure::palette::Ink;
@@ -130,6 +130,34 @@ const DISCOVERY: Quantity = Quantity {
     from_zero: true,
 };
 
+/// Those of runs with block coverage.
+const REACH: [Quantity; 3] = [
+    reach("convergence-blocks", "Blocks of the target reached so far", "blocks [count]", |run| {
+        reached(run, |row| Some(row.blocks))
+    }),
+    reach("convergence-functions", "Functions of the target reached so far", "functions [count]", |run| {
+        reached(run, |row| Some(row.functions))
+    }),
+    reach(
+        "convergence-changed",
+        "Changed functions reached so far",
+        "functions that the reference lacks [count]",
+        |run| reached(run, |row| row.changed_functions),
+    ),
+];
+
+const fn reach(name: &'static str, title: &'static str, axis: &'static str, of: fn(&Run) -> Steps) -> Quantity {
+    let meaning =
+        "Machine code that any script of the run executed. While the curve rises, a longer run would test more.";
+    Quantity { name, title, axis, meaning, of: Of::Run(of), by_generation: false, from_zero: true }
+}
+
+fn reached(run: &Run, count: fn(&BlocksRow) -> Option<u64>) -> Steps {
+    let step =
+        |row: &BlocksRow| Some((run.generations.get(row.generation as usize)?.charged_seconds, count(row)? as f64));
+    run.blocks.iter().filter_map(step).collect()
+}
+
 /// One more with each defect, from nothing at the beginning to all at the end.
 fn steps_of(discovery: &Discovery) -> Steps {
     let found = discovery.found.iter().enumerate().map(|(index, moment)| (*moment, index as f64 + 1.0));
@@ -148,7 +176,9 @@ pub(super) fn figures(study: &Study) -> Vec<Figure> {
     // Where nothing counted lines there is nothing to say of them.
     let is_told = |quantity: &&Quantity| counts || !quantity.needs_coverage();
     let discovery = study.runs().any(|run| run.discovery.is_some()).then_some(&DISCOVERY);
-    QUANTITIES.iter().filter(is_told).chain(discovery).map(|quantity| figure(study, quantity)).collect()
+    let is_measured = |it: &&Quantity| matches!(it.of, Of::Run(of) if study.runs().any(|run| !of(run).is_empty()));
+    let reach = REACH.iter().filter(is_measured);
+    QUANTITIES.iter().filter(is_told).chain(reach).chain(discovery).map(|quantity| figure(study, quantity)).collect()
 }
 
 fn figure(study: &Study, quantity: &Quantity) -> Figure {

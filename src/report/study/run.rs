@@ -13,7 +13,7 @@ use crate::defects::store::views::{CLUSTERS, causes_in};
 use crate::experiments::Discovery;
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::{
-    DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary,
+    BlocksRow, DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary,
 };
 use crate::fuzzing::record::{
     RecordedDefect, check_ladder, config_of_run, read_defects, read_environment, read_members, read_summary,
@@ -63,6 +63,8 @@ pub struct Run {
     pub(in crate::report) stride: u32,
     /// The work ratio and the number of counters of the members that have both.
     pub(in crate::report) work: BTreeMap<u32, [f64; 2]>,
+    /// What it had reached of the target's code after each generation; empty without block coverage.
+    pub(in crate::report) blocks: Vec<BlocksRow>,
     /// All that decided it.
     pub(in crate::report) description: RunConfig,
     /// Whether its defects are those of its triage and not of `defects/`: in experiments, and in formats 1 and 2.
@@ -128,6 +130,7 @@ impl Run {
             if description.compares_work() { work_in(root, |id| wanted.contains(&id))? } else { BTreeMap::new() };
         Ok(Run {
             work,
+            blocks: read_rows(&root.join(names::BLOCKS))?,
             counts_by_triage,
             causes: causes_in(&if counts_by_triage { triage.join(CLUSTERS) } else { root.join(names::DEFECTS) }),
             root: root.to_owned(),

@@ -9,6 +9,7 @@ pub(crate) mod objectives;
 pub mod offspring;
 pub mod position;
 pub mod seed;
+pub(crate) mod splice;
 pub mod storm;
 pub mod stringfuzz;
 pub mod type_aware;

@@ -13,7 +13,10 @@
 //! itself, [`Covered`], can be written down, and compared without the build.
 //!
 //! [`Archive`] and [`reward()`] are Algorithm 2 of the `MulStringFuzz` paper.
+//!
+//! A solver that was built in the usual way has coverage of its basic blocks, which the module `code` finds.
 
+pub(crate) mod code;
 pub mod gcda;
 pub mod gcno;
 

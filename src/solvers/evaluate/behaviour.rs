@@ -1,4 +1,4 @@
-//! What two solvers did on a script by their own counters. These are the same in every run, and need no instrumented build.
+//! What two solvers did on a script by their own counters and by breakpoints. Neither needs an instrumented build.
 
 use std::collections::BTreeMap;
 
@@ -22,6 +22,9 @@ pub(crate) struct Behaviour {
     pub(crate) work: Option<[u64; 2]>,
     /// For each counter of the target, a hash of its name and its power of four; sorted.
     pub(crate) features: Vec<u16>,
+    /// The addresses of the rare blocks that the target has reached; sorted. The log keeps them behind the other fields.
+    #[serde(skip)]
+    pub(crate) blocks: Vec<u32>,
 }
 
 /// A run's count of work; its CPU microseconds if it has printed none.
@@ -47,7 +50,7 @@ impl Behaviour {
         let mut features: Vec<u16> = counters.iter().filter_map(feature).collect();
         features.sort_unstable();
         features.dedup();
-        Behaviour { work, features }
+        Behaviour { work, features, blocks: Vec::new() }
     }
 
     /// The target's work divided by the reference's; 0 if that is not known.
@@ -61,11 +64,21 @@ impl Behaviour {
 
     /// Eq. 3 on features in place of the lines of traces.
     pub(crate) fn similarity(&self, other: &Behaviour) -> f64 {
-        let shared = self.features.iter().filter(|it| other.features.binary_search(it).is_ok()).count();
-        match self.features.len() + other.features.len() {
-            0 => 1.0,
-            all => 2.0 * shared as f64 / all as f64,
-        }
+        similarity(&self.features, &other.features)
+    }
+
+    /// The same on rare blocks.
+    pub(crate) fn similarity_of_blocks(&self, other: &Behaviour) -> f64 {
+        similarity(&self.blocks, &other.blocks)
+    }
+}
+
+fn similarity<T: Ord>(one: &[T], other: &[T]) -> f64 {
+    let (short, long) = if one.len() < other.len() { (one, other) } else { (other, one) };
+    let shared = short.iter().filter(|it| long.binary_search(it).is_ok()).count();
+    match one.len() + other.len() {
+        0 => 1.0,
+        all => 2.0 * shared as f64 / all as f64,
     }
 }
 

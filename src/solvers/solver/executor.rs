@@ -12,7 +12,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 pub(super) use check::fastest;
 
-use super::process::{Command, Interrupt, Limits, Pause, ProcessError, Run, SCRIPT, Scratch, run_pausing};
+use super::process::{Command, Covering, Interrupt, Limits, Pause, ProcessError, Run, SCRIPT, Scratch, run_pausing};
 
 /// Runs a solver's command on a script.
 pub(super) trait Executor: Debug + Send + Sync + RefUnwindSafe {
@@ -30,7 +30,14 @@ pub(super) struct Task<'a> {
     pub(super) script: &'a str,
     /// Whether the solver is instrumented, so that the compiler's coverage runtime may write files.
     pub(super) writes_coverage: bool,
-    pub(super) pause: Option<Pause<'a>>,
+    pub(super) watching: Watching<'a>,
+}
+
+/// What is done with a run beside enforcing its limits.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Watching<'a> {
+    pub(crate) pause: Option<Pause<'a>>,
+    pub(crate) covering: Option<Covering<'a>>,
 }
 
 impl Task<'_> {
@@ -61,7 +68,7 @@ impl Executor for NewProcess {
             // Before the command's own variables, which may say otherwise.
             command.environment.insert(0, ("GCOV_PREFIX".into(), scratch.path().into()));
         }
-        run_pausing(command, task.pause, limits, interrupt)
+        run_pausing(command, task.watching.pause, limits, interrupt)
     }
 
     fn forks(&self) -> bool {

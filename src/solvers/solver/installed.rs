@@ -1,5 +1,6 @@
 //! A solver ready to run: a profile at one version, found on this machine.
 
+mod code_file;
 mod demands;
 mod same_file;
 
@@ -12,8 +13,9 @@ pub(crate) use demands::SAFE_MODE;
 pub use same_file::is_same_file;
 
 use super::answer::Answer;
+pub(crate) use super::executor::Watching;
 use super::executor::{self, Executor, NewProcess, Task};
-use super::process::{Command, Interrupt, Limits, Pause, ProcessError, Run, SCRIPT, Stopped};
+use super::process::{Command, Interrupt, Limits, ProcessError, Run, SCRIPT, Stopped};
 use super::profile::{CounterSource, Profile, SolverSpec, Version};
 use super::provision::Installed;
 use super::tactic;
@@ -222,24 +224,24 @@ impl Solver {
         interrupt: &Interrupt,
         options: RunOptions,
     ) -> Result<(Answer, Run), ProcessError> {
-        self.solve_pausing(text, limits, None, interrupt, options)
+        self.solve_watching(text, limits, Watching::default(), interrupt, options)
     }
 
-    /// The same, with a pause if there is one.
-    pub(crate) fn solve_pausing(
+    /// The same, with a pause or breakpoints.
+    pub(crate) fn solve_watching(
         &self,
         text: &str,
         limits: &Limits,
-        pause: Option<Pause<'_>>,
+        watching: Watching<'_>,
         interrupt: &Interrupt,
         options: RunOptions,
     ) -> Result<(Answer, Run), ProcessError> {
         let again = options.again();
-        let first = self.solve_once(text, limits, pause, interrupt, options)?;
+        let first = self.solve_once(text, limits, watching, interrupt, options)?;
         match again.filter(|_| first.0 == Answer::Killed && !interrupt.is_set()) {
             Some(options) => {
                 tracing::warn!(solver = self.label(), "the solver was killed from outside; running it again");
-                self.solve_once(text, limits, pause, interrupt, options)
+                self.solve_once(text, limits, watching, interrupt, options)
             }
             None => Ok(first),
         }
@@ -250,12 +252,12 @@ impl Solver {
         &self,
         text: &str,
         limits: &Limits,
-        pause: Option<Pause<'_>>,
+        watching: Watching<'_>,
         interrupt: &Interrupt,
         options: RunOptions,
     ) -> Result<(Answer, Run), ProcessError> {
         let text = &self.as_asked(text);
-        let run = self.executor.execute(Task { pause, ..self.task(text, options) }, limits, interrupt)?;
+        let run = self.executor.execute(Task { watching, ..self.task(text, options) }, limits, interrupt)?;
         let answer = match self.ignored_in(&run) {
             Some(text) if run.stopped != Some(Stopped::Interrupted) => Answer::Ignored(text.clone()),
             _ => Answer::with_crashes(&run, &self.profile.crashes),
@@ -273,7 +275,7 @@ impl Solver {
     /// The run on a script as it is asked.
     pub(super) fn task<'a>(&self, script: &'a str, options: RunOptions) -> Task<'a> {
         let command = self.command_for(script, Path::new(SCRIPT), options);
-        Task { command, script, writes_coverage: self.profile.instrumented.is_some(), pause: None }
+        Task { command, script, writes_coverage: self.profile.instrumented.is_some(), watching: Watching::default() }
     }
 
     /// The text in what was printed because of which it is to be ignored, if there is one.

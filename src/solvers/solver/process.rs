@@ -6,6 +6,7 @@
 //! At the end the whole group is killed and reaped, whatever happened, so that no process outlives its run.
 
 mod brand;
+mod breakpoints;
 mod capture;
 mod cgroup;
 mod clone;
@@ -29,6 +30,7 @@ use std::time::{Duration, Instant};
 pub use nix::sys::signal::Signal;
 
 use brand::Brand;
+pub(crate) use breakpoints::{Breakpoints, Covering, RARE};
 use cgroup::Cgroup;
 pub use command::{Command, Limits, Observer};
 pub use group::Following;

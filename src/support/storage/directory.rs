@@ -58,6 +58,12 @@ pub mod names {
     pub const COVERAGE: &str = "coverage.csv";
     /// The archive for LCOV, and what reads its tracefiles.
     pub const TRACEFILE: &str = "coverage.info";
+    /// The blocks and functions that were reached, by generation.
+    pub(crate) const BLOCKS: &str = "blocks.csv";
+    /// The functions of the target that the reference lacks.
+    pub(crate) const CHANGED: &str = "changed.csv";
+    /// A simple script for each block that was reached.
+    pub(crate) const CORPUS: &str = "corpus.json";
     /// What `report` and scripts read.
     pub const SUMMARY: &str = "summary.json";
     /// What a replay needs.

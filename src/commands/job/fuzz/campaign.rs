@@ -14,15 +14,17 @@ use crate::fuzzing::campaign::{
     Campaign, CampaignError, Extensions, Generators, Report, Reserve, Setup, Source, fragment_of, restore,
 };
 use crate::fuzzing::config::{RunConfig, RunOptions};
+use crate::fuzzing::record::blocks::{read_code, write_code};
 use crate::fuzzing::record::format::{Aftermath, LineTable};
 use crate::fuzzing::record::{
     Journal, OBSERVATION_LOG, ObservationLog, Recorder, TOLD, check_ladder, read_lines, read_seeds, read_summary,
 };
 use crate::fuzzing::search::Variant;
+use crate::fuzzing::search::reach::CodeMap;
 use crate::fuzzing::vocabulary::Answers;
 use crate::smt::generator::general::General;
 use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::{Interrupt, Limits, inherited_limits_below};
+use crate::solvers::solver::process::{Breakpoints, Interrupt, Limits, inherited_limits_below};
 use crate::solvers::trace;
 use crate::support::storage::{RunDirectory, names};
 use crate::support::threads::thread_pool;
@@ -59,6 +61,8 @@ struct Ground<'a> {
     extensions: &'a Extensions,
     general: General,
     lines: &'a LineTable,
+    code: Option<&'a CodeMap>,
+    breakpoints: Option<&'a Breakpoints>,
     seeds: &'a [(String, Script)],
     jobs: usize,
     reserve: Reserve,
@@ -68,7 +72,8 @@ struct Ground<'a> {
 
 impl Ground<'_> {
     fn setup<T>(self, source: Source<'_>, work: impl FnOnce(Setup<'_>) -> anyhow::Result<T>) -> anyhow::Result<T> {
-        let Ground { config, extensions, general, lines, seeds, jobs, reserve, interrupt, console } = self;
+        let Ground { config, extensions, general, lines, code, breakpoints, seeds, jobs, reserve, interrupt, console } =
+            self;
         let fragment = fragment_of(config)?;
         let generators = Generators::of(config, &fragment, general);
         let RunConfig { target, reference, variant, seed, .. } = config;
@@ -83,6 +88,8 @@ impl Ground<'_> {
             dialect: config.dialect(),
             seeds,
             lines,
+            code,
+            breakpoints,
             source,
             reserve,
             similarity: &trace::similarity,
@@ -118,6 +125,10 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     let accepted = fragment_of(&config)?;
     extensions.check_generators(&accepted)?;
     let seeds = config.seeds.as_ref().map(|folder| seeds::read(folder, &accepted, console)).transpose()?;
+    let mut seeds = seeds.unwrap_or_default();
+    if config.wants_blocks() {
+        seeds.splice(0..0, seeds::of_corpus(&earlier.corpus(&config.generator)?));
+    }
     let (notes, lines, environment) = (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));
     let bench = roles.into_bench(&config, jobs)?;
     let mut store = Store::new(out, bench.session.setting());
@@ -126,7 +137,8 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     let general = bench.general(&config, &mut answers, interrupt)?;
     config.screening =
         config.ladder.then(|| bench.calibrated(&config, &general, earlier.small_scripts, interrupt)).transpose()?;
-    let bench = bench.screening(config.screening, interrupt);
+    let mut bench = bench.screening(config.screening, interrupt);
+    let code = bench.cover(&config, interrupt);
     earlier.recheck(&mut store, &bench.session, interrupt)?;
     let directory = RunDirectory::create(out)?;
     for note in &notes {
@@ -135,13 +147,15 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     Journal::open(&directory)?;
     earlier.write(&directory)?;
     answers.write(&directory)?;
+    write_code(&directory, &config, code.as_ref())?;
     store.save()?;
     let known = store.known();
     if !known.is_empty() {
         console.say(&format!("known, and not reported: {}", known.join("; ")));
     }
-    let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds.unwrap_or_default());
-    Ground { config, extensions, general, lines, seeds, jobs, reserve, interrupt, console }.setup(
+    let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds);
+    let (code, breakpoints) = (code.as_ref(), bench.breakpoints.as_ref());
+    Ground { config, extensions, general, lines, code, breakpoints, seeds, jobs, reserve, interrupt, console }.setup(
         bench.source(config),
         |setup| {
             let recorder = Recorder::begin(directory, config, &environment, lines, &seeds::texts(seeds))?;
@@ -202,10 +216,13 @@ pub(crate) fn resume(
          sources with the same compiler, or begin a new run"
     );
     Journal::open(&directory)?;
-    let bench = roles.into_bench(&config, jobs)?.screening(config.screening, interrupt);
+    let mut bench = roles.into_bench(&config, jobs)?.screening(config.screening, interrupt);
+    let code = read_code(root, &config)?;
+    bench.cover_again(code.as_ref(), interrupt);
+    let (code, breakpoints) = (code.as_ref(), bench.breakpoints.as_ref());
     let general = bench.general(&config, &mut Answers::read(root), interrupt)?;
     let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds);
-    Ground { config, extensions, general, lines, seeds, jobs, reserve, interrupt, console }.setup(
+    Ground { config, extensions, general, lines, code, breakpoints, seeds, jobs, reserve, interrupt, console }.setup(
         bench.source(config),
         |setup| {
             let directory = migration::migrate(setup, directory).map_err(CampaignError::into_cause)?;
@@ -238,8 +255,11 @@ pub(crate) fn replay(
     let seeds = seeds::parse_recorded(&texts)?;
     let log = ObservationLog::read(&root.join(names::OBSERVATIONS).join(OBSERVATION_LOG))?;
     extensions.check_objectives(&config.added)?;
+    let code = read_code(root, &config)?;
+    let (code, breakpoints) = (code.as_ref(), None);
     let directory = RunDirectory::create(out)?;
     Journal::open(&directory)?;
+    write_code(&directory, &config, code)?;
     let Aftermath { triage, hunt, .. } = read_summary(root)?.map(|summary| summary.aftermath).unwrap_or_default();
     for found in [("triage", triage), ("hunt", hunt)] {
         if let (what, Some(place)) = found {
@@ -254,7 +274,7 @@ pub(crate) fn replay(
     environment.jobs = jobs;
     let general = General::unasked(&config.generator, &fragment_of(&config)?);
     let (config, lines, seeds, reserve) = (&config, &lines, &seeds, Reserve::default());
-    Ground { config, extensions, general, lines, seeds, jobs, reserve, interrupt, console }
+    Ground { config, extensions, general, lines, code, breakpoints, seeds, jobs, reserve, interrupt, console }
         .setup(Source::Replay(&log), |setup| {
             old_replay::replay(setup, &log, Recorder::begin(directory, config, &environment, lines, &texts)?)
         })

@@ -1,6 +1,6 @@
 //! What a run takes from the runs that `--known` names, beside their causes: `earlier.json`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
@@ -12,9 +12,11 @@ use crate::defects::guard::recheck::{KnownDefect, recheck};
 use crate::defects::hunt::likeness::Likeness;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::store::{Session, Store};
+use crate::fuzzing::record::blocks::read_corpus;
+use crate::fuzzing::record::format::{BlocksRow, Environment};
 use crate::fuzzing::record::read_summary;
 use crate::solvers::solver::process::Interrupt;
-use crate::support::storage::{RunDirectory, names, read_json};
+use crate::support::storage::{RunDirectory, names, read_json, read_last_row};
 
 const FILE: &str = "earlier.json";
 
@@ -27,10 +29,22 @@ pub(super) struct Earlier {
     /// How far they came among the smallest scripts.
     #[serde(skip)]
     pub(super) small_scripts: u16,
+    /// Those that have a corpus.
+    #[serde(skip)]
+    corpora: Vec<Corpus>,
     /// Their defects by name.
     pub(super) defects: BTreeMap<String, KnownDefect>,
     /// Their wrong answers, wrong models and crashes: the shape of each, and what similar ones share.
     findings: Vec<(String, Option<Likeness>)>,
+}
+
+/// A run with a corpus.
+#[derive(Debug)]
+struct Corpus {
+    root: PathBuf,
+    generator: String,
+    started_at: u64,
+    blocks: u64,
 }
 
 impl Earlier {
@@ -71,7 +85,10 @@ impl Earlier {
         if !Results::Run.are_in(path) {
             return entries(path, None)?.iter().try_for_each(|below| self.add(below));
         }
-        let config = recorded(path)?.0;
+        let (config, Environment { started_at, .. }) = recorded(path)?;
+        if let Some(BlocksRow { blocks, .. }) = read_last_row(&path.join(names::BLOCKS))? {
+            self.corpora.push(Corpus { root: path.to_owned(), generator: config.generator, started_at, blocks });
+        }
         // TOML has no larger numbers.
         self.next_seed = self.next_seed.max(Some(config.seed.wrapping_add(1) % (1 << 63)));
         let generations = read_summary(path)?.map_or(0, |summary| summary.generations);
@@ -80,6 +97,16 @@ impl Earlier {
             config.screening.map(|it| it.small_skipped.wrapping_add(generations.wrapping_mul(it.small_slots) as u16));
         self.small_scripts = self.small_scripts.max(reached.unwrap_or(0));
         self.add(&path.join(names::HUNT))
+    }
+
+    /// The names and texts of the scripts that a run with this generator begins with. The latest corpus has taken in the
+    /// earlier ones, unless its run was cut short, so the one with the most blocks comes too.
+    pub(super) fn corpus(&self, generator: &str) -> anyhow::Result<Vec<(String, String)>> {
+        let fitting = || self.corpora.iter().filter(|it| it.generator == generator);
+        let chosen = [fitting().max_by_key(|it| it.started_at), fitting().max_by_key(|it| it.blocks)];
+        let roots: BTreeSet<&PathBuf> = chosen.into_iter().flatten().map(|it| &it.root).collect();
+        let corpora: Result<Vec<_>, _> = roots.into_iter().map(|root| read_corpus(root)).collect();
+        Ok(corpora?.into_iter().flatten().collect())
     }
 
     pub(super) fn recheck(

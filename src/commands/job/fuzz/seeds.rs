@@ -16,25 +16,34 @@ use crate::smt::smtlib::script::Script;
 
 /// The dialect in which seeds are recorded: the one that spells every operator.
 const DIALECT: Dialect = Dialect::SmtLib26;
+/// More skipped files than these get one line together.
+const MOST_LISTED: usize = 3;
 
-/// The scripts below a folder, or one script, in the order of their names, normalised. One that cannot be a seed is reported with the
-/// reason and left out.
+/// The scripts below a folder, or one script, in the order of their names, normalised. Those that cannot be seeds are left out, and
+/// the user is told why.
 ///
 /// # Errors
 /// When the folder cannot be read, has no scripts, or none of them can be a seed.
 pub(super) fn read(folder: &Path, fragment: &Fragment, console: &Console) -> anyhow::Result<Vec<(String, Script)>> {
     let files = scripts_at(folder).with_context(|| format!("cannot read the seeds in {}", folder.display()))?;
     anyhow::ensure!(!files.is_empty(), "there are no seeds in {}: no file ends in .smt2", folder.display());
-    let mut seeds = Vec::new();
+    let (mut seeds, mut skipped) = (Vec::new(), Vec::new());
     for path in &files {
         let name = name_of(path, folder);
         match seed(path, fragment) {
             Ok(script) => seeds.push((name, script)),
             Err(reason) => {
                 tracing::warn!(file = name, reason = format!("{reason:#}"), "not a seed");
-                console.say(&format!("{name} is not used as a seed: {reason:#}"));
+                skipped.push(format!("{name} is not used as a seed: {reason:#}"));
             }
         }
+    }
+    if skipped.len() > MOST_LISTED {
+        let (count, all, first) = (skipped.len(), files.len(), skipped[0].lines().next().unwrap_or_default());
+        skipped = vec![format!("{count} of {all} files are skipped, and -v lists them; for example, {first}")];
+    }
+    for line in &skipped {
+        console.say(line);
     }
     anyhow::ensure!(!seeds.is_empty(), "none of the {} files in {} can be a seed", files.len(), folder.display());
     Ok(seeds)
@@ -71,6 +80,15 @@ pub(super) fn texts(seeds: &[(String, Script)]) -> Vec<(String, String)> {
             // Every operator of the table can be spelled in the canonical dialect.
             (name.clone(), printer::print(script, DIALECT, &PrintOptions::default()).unwrap_or_default())
         })
+        .collect()
+}
+
+/// The scripts of an earlier run's corpus, with all their commands. One that needs that run's `--theory` files is left out.
+pub(super) fn of_corpus(corpus: &[(String, String)]) -> Vec<(String, Script)> {
+    let options = ParseOptions { dialect: Some(DIALECT) };
+    corpus
+        .iter()
+        .filter_map(|(name, text)| Some((name.clone(), parse(text, name, &options).ok()?.compacted())))
         .collect()
 }
 

@@ -22,9 +22,13 @@ impl<'a> Generation<'a> {
         Context { fragment: self.setup.fragment, grammar: self.setup.grammar }
     }
 
-    fn parents(&self, slots: &Range<u32>) -> Vec<&'a Individual> {
+    pub(super) fn rng_of_parents(&self, slots: &Range<u32>) -> FuzzRng {
         // No individual has such a slot.
-        let (state, rng) = (self.state, &mut self.rng(u32::MAX - 2 * slots.start));
+        self.rng(u32::MAX - 2 * slots.start)
+    }
+
+    pub(super) fn parents(&self, slots: &Range<u32>) -> Vec<&'a Individual> {
+        let (state, rng) = (self.state, &mut self.rng_of_parents(slots));
         let chosen = self.scheduler.parents(state, self.setup.config, slots.len(), rng);
         chosen.into_iter().map(|index| state.population[index].individual()).collect()
     }

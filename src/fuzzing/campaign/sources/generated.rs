@@ -130,6 +130,23 @@ impl ScriptSource for Probes {
     }
 }
 
+/// Each of the run's seeds once, in their order.
+#[derive(Debug)]
+pub(in crate::fuzzing::campaign) struct Seeds;
+
+impl ScriptSource for Seeds {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let seeds = generation.setup.seeds.iter().skip(generation.number as usize * slots.len());
+        for (slot, (file, script)) in slots.zip(seeds) {
+            generation.add(Bred { origin: Origin::Seed(file.clone()), ..Bred::new(slot, script.clone(), SEEDS) });
+        }
+    }
+
+    fn is_enumerated(&self) -> bool {
+        true
+    }
+}
+
 /// The theories of the run's schedule.
 #[derive(Debug)]
 pub(in crate::fuzzing::campaign) struct Theories;

@@ -1,5 +1,6 @@
 //! The formats of the run directory: what is written, apart from what it means, joined by `From`.
 
+mod blocks;
 mod checkpoint;
 mod coverage;
 
@@ -14,6 +15,7 @@ mod summary;
 mod suspect;
 
 pub use crate::defects::reports::{DefectRecord, DefectState};
+pub(crate) use blocks::{BlocksRow, ChangedRow};
 pub use checkpoint::{CheckpointRecord, MemberRecord};
 pub use coverage::{CoverageRow, LineTable};
 pub use environment::{Environment, SolverRecord};

@@ -112,7 +112,22 @@ pub(super) fn encode(
         climbed,
     };
     let (bytes, behaviour) = (postcard::to_extend(&head, vec![MARK])?, &head.climbed.behaviour);
-    if *behaviour == Behaviour::default() { Ok(bytes) } else { postcard::to_extend(behaviour, bytes) }
+    let bytes = if *behaviour == Behaviour::default() { bytes } else { postcard::to_extend(behaviour, bytes)? };
+    // The distance from one block to the next mostly fits into a byte.
+    let mut last = 0;
+    let steps: Vec<u32> =
+        behaviour.blocks.iter().map(|&it| it.wrapping_sub(std::mem::replace(&mut last, it))).collect();
+    if steps.is_empty() { Ok(bytes) } else { postcard::to_extend(&steps, bytes) }
+}
+
+fn behaviour_in(bytes: &[u8]) -> postcard::Result<Behaviour> {
+    let (mut behaviour, rest) = postcard::take_from_bytes::<Behaviour>(bytes)?;
+    let mut block = 0_u32;
+    for step in if rest.is_empty() { Vec::new() } else { postcard::from_bytes(rest)? } {
+        block = block.wrapping_add(step);
+        behaviour.blocks.push(block);
+    }
+    Ok(behaviour)
 }
 
 /// Reads a head of either kind.
@@ -122,7 +137,7 @@ pub(super) fn decode(bytes: &[u8]) -> Result<(FrameHead, Climbed), String> {
     };
     let (mut head, rest) = postcard::take_from_bytes::<Head>(bytes).map_err(|error| error.to_string())?;
     if !rest.is_empty() {
-        head.climbed.behaviour = postcard::from_bytes(rest).map_err(|error| error.to_string())?;
+        head.climbed.behaviour = behaviour_in(rest).map_err(|error| error.to_string())?;
     }
     let [wall_seconds, core_seconds, solver_seconds, confirm_seconds] = head.spent.map(|it| it as f64 / 1e3);
     let observation = Box::new(ObservationHead {
@@ -160,7 +175,8 @@ mod tests {
                 has_coverage: false,
                 trace_lines: None,
             };
-            let behaviour = work.map(|work| Behaviour { work: Some([work, 3]), features: vec![1, 300] }).unwrap_or_default();
+            let behaviour = work.map(|work| Behaviour { work: Some([work, 3]), features: vec![1, 300], blocks: vec![] });
+            let behaviour = Behaviour { blocks: [7, 9, 1 << 30][..time as usize % 4].to_vec(), ..behaviour.unwrap_or_default() };
             let (climbed, spent) = (Climbed { work, reference: 2, behaviour }, Spent { core_seconds: 1.5, ..Spent::default() });
             let bytes = encode(observation.clone(), fingerprint, climbed.clone(), spent).expect("a head");
             prop_assert_eq!(decode(&bytes), Ok((FrameHead::Observation { spent, observation: Box::new(observation) }, climbed)));

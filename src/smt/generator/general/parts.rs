@@ -54,7 +54,7 @@ static PARTS: [Part; 21] = [
 
 impl Part {
     /// What its logic allows of a fragment; `None` if it has no limits.
-    pub(super) fn limits(&self, fragment: &Fragment) -> Option<Fragment> {
+    pub(crate) fn limits(&self, fragment: &Fragment) -> Option<Fragment> {
         // The table has no operators for these letters.
         let letters = self.logic.replace("DT", "").replace("HORN", "QF_LIA");
         (self.logic != LOGIC).then(|| fragment.in_logic(&letters))

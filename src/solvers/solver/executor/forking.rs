@@ -5,15 +5,15 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
 use super::preamble::{WarmUp, header};
-use super::{Executor, NewProcess, Task};
+use super::{Executor, NewProcess, Task, Watching};
 use crate::solvers::solver::process::{Command, Fork, Interrupt, Limits, NotServed, ProcessError, Run, Server};
 
 /// A server costs about two runs to start, so it is started for the third run of its kind.
 const RUNS_BEFORE_SERVER: u32 = 2;
 /// Kinds of run with a server for each lane, and as many without. The least recently used one goes first, but never a server for
-/// a kind without: scripts with random options would leave no server alive.
+/// a kind without: scripts with random options would leave no server alive. Kinds with breakpoints have as many again.
 const MOST_KINDS: usize = 8;
-/// Servers of all solvers together, for each lane: each holds a copy of its solver's code, up to some 70 MB.
+/// Servers of all solvers together, for each lane, beyond which none without breakpoints is started: each holds a copy of its solver's code, up to some 70 MB.
 const MOST_SERVERS: usize = 16;
 /// Threads that share a server. A fork takes it for about a tenth of a short run.
 const THREADS_PER_LANE: usize = 8;
@@ -33,6 +33,7 @@ struct Kind {
     environment: Vec<(OsString, OsString)>,
     /// The beginning of the scripts, which the server has read; `None` if it forks before it reads anything.
     header: Option<String>,
+    has_breakpoints: bool,
     lane: usize,
 }
 
@@ -67,8 +68,11 @@ impl Forking {
         interrupt: &Interrupt,
     ) -> Result<Option<Run>, NotServed> {
         let header = self.header_of(task);
-        match self.fork(task, header, RUNS_BEFORE_SERVER, limits, interrupt)? {
-            None if header.is_some() => self.fork(task, None, RUNS_BEFORE_SERVER, limits, interrupt),
+        // A new process has no breakpoints.
+        let last_patience = if task.watching.covering.is_some() { 0 } else { RUNS_BEFORE_SERVER };
+        let patience = if header.is_some() { RUNS_BEFORE_SERVER } else { last_patience };
+        match self.fork(task, header, patience, limits, interrupt)? {
+            None if header.is_some() => self.fork(task, None, last_patience, limits, interrupt),
             run => Ok(run),
         }
     }
@@ -82,15 +86,17 @@ impl Forking {
         limits: &Limits,
         interrupt: &Interrupt,
     ) -> Result<Option<Run>, NotServed> {
+        let Watching { pause, covering } = task.watching;
         let kind = Kind {
             arguments: task.command.arguments.clone(),
             environment: task.command.environment.clone(),
             header: header.map(str::to_owned),
+            has_breakpoints: covering.is_some(),
             lane: lane(),
         };
         let shared = self.state_of(&kind);
         let state = || shared.lock().unwrap_or_else(PoisonError::into_inner);
-        let Some(server) = self.server(&mut state(), &kind, &task.command, patience, interrupt)? else {
+        let Some(server) = self.server(&mut state(), &kind, task, patience, interrupt)? else {
             return Ok(None);
         };
         let scratch = task.scratch().map_err(std::io::Error::other)?;
@@ -98,7 +104,8 @@ impl Forking {
             folder: scratch.path(),
             skipped: kind.header.as_ref().map_or(0, String::len),
             blanks: kind.header.as_ref().and(self.warm_up).map_or(0, |warm_up| warm_up.blanks),
-            pause: task.pause,
+            pause,
+            covering,
         };
         server.run(fork, limits, interrupt).map(Some).inspect_err(|_| {
             let mut state = state();
@@ -113,7 +120,7 @@ impl Forking {
         let mut kinds = self.kinds.lock().unwrap_or_else(PoisonError::into_inner);
         let known = kinds.iter().rposition(|(other, _)| other == kind).map(|place| kinds.remove(place));
         let entry = known.unwrap_or_else(|| (kind.clone(), Arc::new(Mutex::new(State::Waiting(0)))));
-        make_room(&mut kinds, false);
+        make_room(&mut kinds, kind, false);
         let state = Arc::clone(&entry.1);
         kinds.push(entry);
         state
@@ -123,7 +130,7 @@ impl Forking {
         &self,
         state: &mut State,
         kind: &Kind,
-        command: &Command,
+        task: &Task<'_>,
         patience: u32,
         interrupt: &Interrupt,
     ) -> Result<Option<Arc<Server>>, NotServed> {
@@ -136,8 +143,8 @@ impl Forking {
             }
             State::Waiting(_) => {}
         }
-        make_room(&mut self.kinds.lock().unwrap_or_else(PoisonError::into_inner), true);
-        if patience > 0 && Server::living() >= MOST_SERVERS * *LANES {
+        make_room(&mut self.kinds.lock().unwrap_or_else(PoisonError::into_inner), kind, true);
+        if patience > 0 && !kind.has_breakpoints && Server::living() >= MOST_SERVERS * *LANES {
             return Ok(None);
         }
         let warm_up = kind.header.as_deref().zip(self.warm_up);
@@ -145,10 +152,10 @@ impl Forking {
         let command = Command {
             arguments: kind.arguments.clone(),
             environment: kind.environment.clone(),
-            clear_environment: command.clear_environment,
-            ..Command::new(&command.program)
+            clear_environment: task.command.clear_environment,
+            ..Command::new(&task.command.program)
         };
-        let started = Server::start(command, &preamble, interrupt);
+        let started = Server::start(command, task.watching.covering.map(|it| it.breakpoints), &preamble, interrupt);
         // What a header prints, such as an error, belongs to the output of each script.
         let expected = warm_up.map_or("", |(_, warm_up)| warm_up.prints).as_bytes();
         *state = match &started {
@@ -182,11 +189,13 @@ impl Executor for Forking {
 }
 
 /// Drops the oldest of the kinds with a server, or of those without, if there is no room for another.
-fn make_room(kinds: &mut Vec<(Kind, Arc<Mutex<State>>)>, has_server: bool) {
+fn make_room(kinds: &mut Vec<(Kind, Arc<Mutex<State>>)>, like: &Kind, has_server: bool) {
     // One that is locked is in use.
-    let is_such =
-        |state: &Mutex<State>| state.try_lock().is_ok_and(|it| matches!(*it, State::Serving(_)) == has_server);
-    let places: Vec<usize> = (0..kinds.len()).filter(|&place| is_such(&kinds[place].1)).collect();
+    let is_such = |(kind, state): &(Kind, Arc<Mutex<State>>)| {
+        kind.has_breakpoints == like.has_breakpoints
+            && state.try_lock().is_ok_and(|it| matches!(*it, State::Serving(_)) == has_server)
+    };
+    let places: Vec<usize> = (0..kinds.len()).filter(|&place| is_such(&kinds[place])).collect();
     if places.len() >= MOST_KINDS * *LANES {
         kinds.remove(places[0]);
     }

@@ -19,6 +19,7 @@ use nix::sys::socket::{AddressFamily, ControlMessage, MsgFlags, SockFlag, SockTy
 use nix::unistd::Pid;
 
 use super::brand::Brand;
+use super::breakpoints::{Breakpoints, Covering};
 use super::capture::Capture;
 use super::cgroup::Cgroup;
 use super::group::Group;
@@ -31,7 +32,8 @@ use super::{Command, Interrupt, Limits, Run, Scratch, patiently};
 pub(crate) const SCRIPT: &str = "instance.smt2";
 /// The library, as `build.rs` compiled it.
 const LIBRARY: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/fork_server.so"));
-/// The numbers under which a server finds its socket and the library.
+/// The numbers under which a server finds its blocks, its socket and the library.
+const BLOCKS_DESCRIPTOR: RawFd = 197;
 const CONTROL_DESCRIPTOR: RawFd = 198;
 const LIBRARY_DESCRIPTOR: RawFd = 199;
 /// The variable with the settings of the C library. Versions before 2.35 ignore ours.
@@ -73,6 +75,8 @@ pub(crate) struct Fork<'a> {
     /// If not 0, so many blanks follow the script, and the child exits when it has read them.
     pub(crate) blanks: usize,
     pub(crate) pause: Option<Pause<'a>>,
+    /// Only for a server that was started with these breakpoints.
+    pub(crate) covering: Option<Covering<'a>>,
 }
 
 /// A running server. Many threads may use it at once. Dropping it ends it.
@@ -103,7 +107,12 @@ impl std::fmt::Debug for Server {
 
 impl Server {
     /// Starts `command`, whose script is [`SCRIPT`], and waits until it has read `preamble`.
-    pub(crate) fn start(command: Command, preamble: &str, interrupt: &Interrupt) -> Result<Self, NotServed> {
+    pub(crate) fn start(
+        command: Command,
+        breakpoints: Option<&Breakpoints>,
+        preamble: &str,
+        interrupt: &Interrupt,
+    ) -> Result<Self, NotServed> {
         let mut scratch = Scratch::new().map_err(io::Error::other)?;
         scratch.write(SCRIPT, preamble.as_bytes()).map_err(io::Error::other)?;
         let pair = socketpair(AddressFamily::Unix, SockType::SeqPacket, None, SockFlag::SOCK_CLOEXEC);
@@ -111,14 +120,17 @@ impl Server {
         let mut library = File::from(memfd_create("fork_server.so", MFdFlags::MFD_CLOEXEC).map_err(io::Error::from)?);
         library.write_all(LIBRARY)?;
         let program = command.program.clone();
-        let command = command
+        let mut command = command
             .in_folder(scratch.path())
             .inherit(CONTROL_DESCRIPTOR, theirs)
             .inherit(LIBRARY_DESCRIPTOR, library.into())
-            .env("MULSTRINGFUZZ_SERVER", "1")
+            .env("MULSTRINGFUZZ_SERVER", if breakpoints.is_some() { "breakpoints" } else { "1" })
             .env("LD_PRELOAD", format!("/proc/self/fd/{LIBRARY_DESCRIPTOR}"))
             // Or each child would look the same symbols up again.
             .env("LD_BIND_NOW", "1");
+        command
+            .inherited
+            .extend(breakpoints.map(Breakpoints::descriptor).transpose()?.map(|it| (BLOCKS_DESCRIPTOR, it)));
         // Without a preamble each child sets the solver up, and Z3 then fills 16 MB. Huge pages save about a third of such a run.
         let wants_huge_pages = preamble.is_empty() && std::env::var_os(TUNABLES).is_none();
         let command = if wants_huge_pages { command.env(TUNABLES, "glibc.malloc.hugetlb=1") } else { command };
@@ -148,6 +160,12 @@ impl Server {
     /// What it printed on both outputs for its preamble.
     pub(crate) fn printed(&self) -> &[u8] {
         &self.printed
+    }
+
+    /// The files that it has loaded.
+    pub(crate) fn mapped_files(&self) -> Vec<PathBuf> {
+        let maps = std::fs::read_to_string(format!("/proc/{}/maps", self.pid)).unwrap_or_default();
+        maps.lines().filter_map(|line| Some(line[line.find('/')?..].into())).collect()
     }
 
     /// Forks, and watches the child as [`run`](super::run) does. The run's CPU time includes that of the fork.
@@ -183,6 +201,9 @@ impl Server {
             pause: fork.pause,
         };
         let run = watch::to_its_end(started, limits, interrupt).map_err(io::Error::other)?;
+        if let Some(covering) = fork.covering {
+            covering.collect(fork.folder);
+        }
         Ok(Run { cpu_seconds: run.cpu_seconds + forking.as_secs_f64(), ..run })
     }
 }
@@ -242,8 +263,9 @@ impl Drop for Line {
 fn request(fork: Fork<'_>, limits: &Limits, brand: Option<Brand>) -> Vec<u8> {
     let limits = spawn::rlimits(limits, brand).into_iter();
     let words = limits.flat_map(|(resource, limit)| [u64::from(resource), limit.rlim_cur, limit.rlim_max]);
+    let removed = fork.covering.map_or(0, |it| it.breakpoints.removed());
     let mut bytes: Vec<u8> =
-        words.chain([fork.skipped as u64, fork.blanks as u64]).flat_map(u64::to_ne_bytes).collect();
+        words.chain([fork.skipped as u64, fork.blanks as u64, removed]).flat_map(u64::to_ne_bytes).collect();
     // The server is in another folder than we are.
     let folder = std::path::absolute(fork.folder).unwrap_or_else(|_| fork.folder.to_owned());
     bytes.extend(folder.as_os_str().as_bytes());

@@ -1,0 +1,70 @@
+//! Sets block coverage up for a run: finds the target's blocks, and the functions in which it differs from the reference.
+
+use std::cell::Cell;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, ensure};
+use rustc_hash::FxHashSet;
+
+use crate::defects::explain::readable;
+use crate::fuzzing::search::reach::CodeMap;
+use crate::solvers::coverage::code::{Code, Function};
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::{RunOptions, Solver, Watching};
+use crate::solvers::solver::process::{Breakpoints, Covering, Interrupt, Limits};
+
+/// CPU seconds for a trivial script with all breakpoints.
+const TRIAL_SECONDS: f64 = 20.0;
+
+/// The map and the breakpoints of a target that screens. `other_build` is compared with it.
+///
+/// # Errors
+/// Why the target has no block coverage.
+pub(crate) fn cover(
+    target: &Solver,
+    other_build: Option<&Solver>,
+    interrupt: &Interrupt,
+) -> anyhow::Result<(CodeMap, Breakpoints)> {
+    ensure!(target.is_served(), "it has no fork server");
+    let (file, code) = code_of(target, interrupt)?;
+    let other = other_build.and_then(|solver| code_of(solver, interrupt).ok());
+    // The compiler moves the paths that it expects never to run into functions of their own.
+    let functions: Vec<&Function> = code.functions.iter().filter(|it| !it.symbol.contains(".cold")).collect();
+    let map = CodeMap {
+        file: name_of(&file),
+        blocks: code.blocks.len() as u64,
+        functions: functions.iter().map(|it| it.addresses.clone()).collect(),
+        changed: other.map(|(_, other)| changed(&functions, &other)),
+    };
+    let breakpoints = Breakpoints::new(&file, code.blocks)?;
+    try_out(target, &breakpoints, interrupt)?;
+    Ok((map, breakpoints))
+}
+
+fn name_of(file: &Path) -> String {
+    file.file_name().unwrap_or_default().to_string_lossy().into_owned()
+}
+
+fn code_of(solver: &Solver, interrupt: &Interrupt) -> anyhow::Result<(PathBuf, Code)> {
+    let file = solver.code_file(interrupt);
+    let code = std::fs::read(&file).map_err(anyhow::Error::from).and_then(|bytes| Code::read(&bytes));
+    code.with_context(|| format!("cannot find the blocks of {}", file.display())).map(|code| (file, code))
+}
+
+/// The functions whose instructions `other` has nowhere. Names are not compared, so this works on stripped files too.
+fn changed(functions: &[&Function], other: &Code) -> BTreeMap<u32, String> {
+    let known: FxHashSet<u64> = other.functions.iter().map(|it| it.hash).collect();
+    let name = |function: &Function| readable(function.symbol.split('.').next().unwrap_or_default());
+    functions.iter().filter(|it| !known.contains(&it.hash)).map(|it| (it.addresses.start, name(it))).collect()
+}
+
+fn try_out(target: &Solver, breakpoints: &Breakpoints, interrupt: &Interrupt) -> anyhow::Result<()> {
+    let (script, hit) = (target.profile.self_test.satisfiable(), Cell::default());
+    let watching = Watching { covering: Some(Covering { breakpoints, hit: &hit }), pause: None };
+    let (answer, _) =
+        target.solve_watching(&script, &Limits::cpu(TRIAL_SECONDS), watching, interrupt, RunOptions::default())?;
+    ensure!(answer == Answer::Sat, "it does not answer a trivial script with breakpoints: {answer}");
+    ensure!(!hit.take().is_empty(), "the system allows no breakpoints in its code");
+    Ok(())
+}

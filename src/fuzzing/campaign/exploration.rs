@@ -1,0 +1,84 @@
+//! What a run with block coverage has reached, and its corpus. Both follow from the recorded evaluations alone.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::fuzzing::record::format::{BlocksRow, ChangedRow, EvaluationRow};
+use crate::fuzzing::search::corpus::Corpus;
+use crate::fuzzing::search::reach::{CodeMap, Reach};
+use crate::solvers::evaluate::individual::Individual;
+use crate::solvers::solver::process::RARE;
+use crate::support::random::FuzzRng;
+
+use super::schedule::{cost, is_candidate};
+use super::setup::Setup;
+
+#[derive(Debug)]
+pub(super) struct Exploration {
+    pub(super) reach: Reach,
+    corpus: Corpus,
+    /// The scripts of the corpus.
+    pub(super) individuals: BTreeMap<u32, Arc<Individual>>,
+    /// One row for each generation.
+    pub(super) history: Vec<BlocksRow>,
+}
+
+impl Exploration {
+    pub(super) fn new() -> Self {
+        Exploration {
+            reach: Reach::new(RARE),
+            corpus: Corpus::default(),
+            individuals: BTreeMap::new(),
+            history: Vec::new(),
+        }
+    }
+
+    /// Takes in an evaluation that has reached these blocks. Evaluations must come in the order of their numbers.
+    pub(super) fn note(&mut self, row: &EvaluationRow, blocks: &[u32], setup: &Setup<'_>) {
+        let Some(code) = setup.code else { return };
+        self.reach.merge(blocks, code);
+        if let Some(parent) = row.parents.split(' ').next().and_then(|id| id.parse().ok()) {
+            self.corpus.charge(parent, cost(row, setup.config.limit));
+        }
+        // The offspring of a slow script would show the same defect again.
+        if ["sat", "unsat", "unknown"].contains(&row.target_result.as_str()) && !is_candidate(row) {
+            self.corpus.offer(row.id, row.complexity, blocks, |block| code.weight(block));
+        }
+        let [blocks, functions, changed] = self.reach.counts();
+        self.history.pop_if(|last| last.generation == row.generation);
+        self.history.push(BlocksRow {
+            generation: row.generation,
+            blocks,
+            functions,
+            changed_functions: code.changed.as_ref().map(|_| changed),
+            corpus: self.corpus.size() as u64,
+        });
+    }
+
+    pub(super) fn is_in_corpus(&self, id: u32) -> bool {
+        self.corpus.contains(id)
+    }
+
+    /// Keeps those of these scripts and the earlier ones that are in the corpus now.
+    pub(super) fn keep(&mut self, individuals: impl IntoIterator<Item = Arc<Individual>>) {
+        self.individuals.extend(individuals.into_iter().map(|it| (it.id.0, it)));
+        self.individuals.retain(|&id, _| self.corpus.contains(id));
+    }
+
+    /// So many scripts of the corpus, or none.
+    pub(super) fn parents(&self, count: usize, rng: &mut FuzzRng) -> Vec<&Individual> {
+        self.corpus.parents(count, rng).iter().filter_map(|id| self.individuals.get(id)).map(Arc::as_ref).collect()
+    }
+
+    /// The changed functions by name, first those that no script has reached; `None` if there was no comparison.
+    pub(super) fn changed(&self, code: &CodeMap) -> Option<Vec<ChangedRow>> {
+        let row = |(&address, name): (&u32, &String)| ChangedRow {
+            function: name.clone(),
+            address: format!("{address:#x}"),
+            reached: self.reach.has_function(address),
+        };
+        let mut rows: Vec<ChangedRow> = code.changed.as_ref()?.iter().map(row).collect();
+        rows.sort_by(|one, other| (one.reached, &one.function).cmp(&(other.reached, &other.function)));
+        Some(rows)
+    }
+}

@@ -1,0 +1,96 @@
+//! Offspring in any theory: a parent, sometimes crossed with a second script, after a few mutations.
+
+use std::ops::Range;
+
+use super::{Bred, Generation, ScriptSource};
+use crate::fuzzing::campaign::mutators::{self, MIXED};
+use crate::fuzzing::campaign::setup::Setup;
+use crate::fuzzing::config::Mutators;
+use crate::smt::generator::general::parts;
+use crate::smt::operator::Context;
+use crate::smt::operator::local::LOCAL;
+use crate::smt::operator::mutation::{Mutator, mutate_once};
+use crate::smt::operator::splice::spliced;
+use crate::smt::smtlib::fragment::Fragment;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::individual::{Individual, IndividualId, Origin};
+use crate::support::random::{FuzzRng, chance, pick, repeats};
+
+/// How likely a parent is crossed.
+const CROSSED: f64 = 0.3;
+/// A child gets one more mutation with this probability, up to so many more.
+const ONE_MORE: f64 = 0.6;
+const MOST_FURTHER_MUTATIONS: usize = 16;
+/// How likely a mutation keeps to the script's own operators.
+const LOCAL_SHARE: f64 = 0.3;
+
+/// Where the parents come from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::fuzzing::campaign) enum Offspring {
+    Corpus,
+    /// As the scheduler chooses.
+    Population,
+    /// Of seeds and generated scripts, without any feedback.
+    Random,
+}
+
+impl ScriptSource for Offspring {
+    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let Generation { setup, state, .. } = *generation;
+        let parents: Vec<&Individual> = match self {
+            Offspring::Corpus => state.exploration.parents(2 * slots.len(), &mut generation.rng_of_parents(&slots)),
+            Offspring::Population => generation.parents(&slots),
+            Offspring::Random => Vec::new(),
+        };
+        let parent = |rng: &mut FuzzRng| -> Option<(Script, Option<IndividualId>)> {
+            if *self != Offspring::Random {
+                return pick(rng, &parents).map(|it| (it.script.clone(), Some(it.id)));
+            }
+            let generated = state.schedule.as_ref().filter(|_| setup.seeds.is_empty() || chance(rng, 0.5));
+            let generated = generated.and_then(|schedule| schedule.any_script(setup, rng));
+            Some((generated.or_else(|| Some(pick(rng, setup.seeds)?.1.clone()))?, None))
+        };
+        for slot in slots {
+            generation.draw_unexplained(slot, |rng| {
+                let (script, first) = parent(rng)?;
+                let guest = chance(rng, CROSSED).then(|| parent(rng)).flatten();
+                let crossed = guest.and_then(|(guest, id)| Some((spliced(&script, &guest, rng)?, id)));
+                let is_crossed = crossed.is_some();
+                let (mut script, second) = crossed.unwrap_or((script, None));
+                let count = usize::from(!is_crossed) + repeats(rng, ONE_MORE, MOST_FURTHER_MUTATIONS);
+                let operator = mutate(&mut script, count, setup, rng);
+                let origin = match (is_crossed, operator) {
+                    (true, Some(_)) => Origin::CrossoverMutation,
+                    (true, None) => Origin::Crossover,
+                    (false, _) => Origin::Mutation,
+                };
+                let parents = first.into_iter().chain(second).collect();
+                Some(Bred { origin, parents, ..Bred::new(slot, script, operator.unwrap_or_default()) })
+            });
+        }
+    }
+}
+
+/// Mutates so many times, and names the last operator.
+fn mutate(script: &mut Script, count: usize, setup: &Setup<'_>, rng: &mut FuzzRng) -> Option<&'static str> {
+    let fragment = limits(script, setup, rng).as_ref().unwrap_or(setup.fragment).admitting(script);
+    let context = Context { fragment: &fragment, grammar: setup.grammar };
+    let step = |_| {
+        let mutators: &[&dyn Mutator] = match setup.config.mutators {
+            Mutators::Variant if chance(rng, LOCAL_SHARE) => &LOCAL,
+            Mutators::Variant => &MIXED,
+            _ => mutators::of(setup.config),
+        };
+        mutate_once(script, mutators, rng, &context)
+    };
+    (0..count).filter_map(step).last()
+}
+
+/// What the script's logic allows, or else one of the theories that the user has asked for; `None` if there is no limit.
+fn limits(script: &Script, setup: &Setup<'_>, rng: &mut FuzzRng) -> Option<Fragment> {
+    match script.logic() {
+        Some(logic) if logic.as_str() != parts::LOGIC => Some(setup.fragment.in_logic(logic.as_str())),
+        _ if setup.config.generator == parts::ALL => None,
+        _ => pick(rng, &parts::of(&setup.config.generator))?.limits(setup.fragment),
+    }
+}

@@ -1,0 +1,34 @@
+//! The rows of `blocks.csv` and `changed.csv`.
+
+use serde::{Deserialize, Serialize};
+
+use crate::support::storage::Row;
+
+/// What a run has reached by the end of a generation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct BlocksRow {
+    pub(crate) generation: u32,
+    pub(crate) blocks: u64,
+    pub(crate) functions: u64,
+    /// `None` if target and reference were not compared.
+    pub(crate) changed_functions: Option<u64>,
+    /// Scripts in the corpus.
+    pub(crate) corpus: u64,
+}
+
+impl Row for BlocksRow {
+    const COLUMNS: &'static [&'static str] = &["generation", "blocks", "functions", "changed_functions", "corpus"];
+}
+
+/// A function of the target that the reference lacks.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct ChangedRow {
+    pub(crate) function: String,
+    /// Hexadecimal.
+    pub(crate) address: String,
+    pub(crate) reached: bool,
+}
+
+impl Row for ChangedRow {
+    const COLUMNS: &'static [&'static str] = &["function", "address", "reached"];
+}

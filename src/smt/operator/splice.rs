@@ -1,0 +1,98 @@
+//! Crossover for scripts of any theory: one script takes a term, the assertions or the settings of another.
+
+use super::crossover::conjoined;
+use super::declarations::{assertion_point, tidy};
+use super::mutation::{has_own_sort, is_free_place, is_movable};
+use super::position::Occurrences;
+use crate::smt::smtlib::script::{Command, Script};
+use crate::smt::smtlib::symbol::Symbol;
+use crate::smt::smtlib::term::{Head, TermId, Terms};
+use crate::support::random::{FuzzRng, chance, pick};
+
+/// How likely the guest gives its settings if it has any, and otherwise all its assertions.
+const SETTINGS: f64 = 0.5;
+const ASSERTIONS: f64 = 0.25;
+
+/// `home` with something of `guest`; `None` if nothing fits.
+pub(crate) fn spliced(home: &Script, guest: &Script, rng: &mut FuzzRng) -> Option<Script> {
+    if guest.commands.iter().any(|it| is_option(it) || it.has_tactic()) && chance(rng, SETTINGS) {
+        return Some(with_settings(home, guest));
+    }
+    let mut child = conjoined(home, guest);
+    let received = child.assertions().count().checked_sub(home.assertions().count()).filter(|count| *count > 0)?;
+    if !chance(rng, ASSERTIONS) {
+        graft(&mut child, received, rng)?;
+    }
+    for command in child.commands.iter_mut().filter(|_| home.logic() != guest.logic()) {
+        if let Command::SetLogic(logic) = command {
+            *logic = Symbol::new(if logic.as_str().starts_with("HO_") { "HO_ALL" } else { "ALL" });
+        }
+    }
+    Some(child)
+}
+
+fn is_option(command: &Command) -> bool {
+    command.is_other("set-option")
+}
+
+/// `home` with the options and the tactic of `guest`.
+fn with_settings(home: &Script, guest: &Script) -> Script {
+    let options = guest.commands.iter().filter(|it| is_option(it));
+    let mut commands: Vec<Command> = options.chain(home.commands.iter().filter(|it| !is_option(it))).cloned().collect();
+    // A tactic ignores objectives.
+    let tactic =
+        guest.commands.iter().find(|it| it.has_tactic()).filter(|_| !commands.iter().any(Command::is_optimised));
+    if let (Some(tactic), Some(last)) = (tactic, commands.last_mut())
+        && (*last == Command::CheckSat || last.has_tactic())
+    {
+        last.clone_from(tactic);
+    }
+    Script { commands, terms: home.terms.clone() }
+}
+
+/// Removes the assertions that were received last, and puts one of their terms in the place of a term of its sort.
+fn graft(script: &mut Script, received: usize, rng: &mut FuzzRng) -> Option<()> {
+    let end = assertion_point(script);
+    let roots: Vec<TermId> = script.commands.drain(end.checked_sub(received)?..end).flat_map(|it| it.terms()).collect();
+    let terms = &script.terms;
+    // A name for a term must not occur twice.
+    let is_given = |&it: &TermId| is_movable(terms, it) && !matches!(terms.head(it), Head::Annotation(_));
+    let mut given: Vec<TermId> = terms.subterms(roots.into_iter()).filter(is_given).collect();
+    let fits = |terms: &Terms, place| {
+        has_own_sort(terms, place) && given.iter().any(|&it| terms.sort(it) == terms.sort(place))
+    };
+    let (position, old) = Occurrences::new(script, fits, is_free_place).draw(script, is_free_place, rng)?;
+    given.retain(|&it| terms.sort(it) == terms.sort(old));
+    position.replace(script, *pick(rng, &given)?);
+    tidy(script);
+    Some(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::smt::smtlib::dialect::Dialect;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use crate::smt::smtlib::printer::{PrintOptions, print};
+    use crate::support::random::rng_for;
+
+    #[test]
+    fn children_are_well_sorted_and_take_each_kind_of_part() {
+        let read = |text: &str| parse(text, "", &ParseOptions::default()).unwrap_or_else(|it| panic!("{it}: {text}"));
+        let home = read("(set-logic QF_LIA)(declare-const x Int)(push 1)(assert (> x 1))(check-sat)");
+        let guest =
+            read("(set-option :smt.mbqi false)(declare-const x String)(assert (= (str.len x) 7))(check-sat-using smt)");
+        let child = |slot| spliced(&home, &guest, &mut rng_for(0, 0, slot)).expect("both have an integer");
+        let texts: Vec<String> = (0..60)
+            .map(|slot| print(&child(slot), Dialect::SmtLib26, &PrintOptions::default()).expect("text"))
+            .collect();
+        for text in &texts {
+            assert_eq!(read(text).queries().count(), 1, "{text}");
+            assert!(!(text.contains("str.len") && text.contains("QF_LIA")), "{text}");
+        }
+        for parts in [&["smt.mbqi", "(> x 1)", "check-sat-using"][..], &["(> x 1)", "(= (str.len"], &["(> x (str.len"]]
+        {
+            assert!(texts.iter().any(|text| parts.iter().all(|it| text.contains(it))), "{parts:?}");
+        }
+    }
+}

@@ -1,0 +1,184 @@
+//! The functions and basic blocks of an x86-64 program or library.
+//!
+//! The functions are the entries of the unwind table, which a stripped file has too. Only their bytes are disassembled, so no
+//! block begins within data.
+
+use std::hash::Hasher;
+use std::ops::Range;
+
+use anyhow::{Context, ensure};
+use gimli::{BaseAddresses, CieOrFde, EhFrame, LittleEndian, UnwindSection};
+use iced_x86::{ConstantOffsets, Decoder, DecoderOptions, Instruction, Mnemonic, OpKind};
+use object::{Architecture, Object, ObjectKind, ObjectSection, ObjectSymbol, SymbolKind};
+use rustc_hash::{FxHashMap, FxHasher};
+
+/// A file's machine code. Addresses are those of the file, as `addr2line` takes them.
+#[derive(Debug)]
+pub(crate) struct Code {
+    /// Where functions begin, jumps lead, and code goes on after a conditional jump; sorted.
+    pub(crate) blocks: Vec<u32>,
+    /// By address.
+    pub(crate) functions: Vec<Function>,
+}
+
+#[derive(Debug)]
+pub(crate) struct Function {
+    pub(crate) addresses: Range<u32>,
+    /// Equal in two builds if the instructions are, wherever they and their data lie.
+    pub(crate) hash: u64,
+    /// The linker's name; empty in a stripped file.
+    pub(crate) symbol: String,
+}
+
+/// The section of code while it is disassembled.
+struct Text<'a> {
+    bytes: &'a [u8],
+    address: u64,
+    /// Constants that are addresses. Only a program with a fixed place in memory has any.
+    absolute: Range<u64>,
+    /// For each byte, whether an instruction begins there that may get a breakpoint.
+    is_instruction: Vec<bool>,
+    blocks: Vec<u64>,
+}
+
+impl Code {
+    pub(crate) fn read(bytes: &[u8]) -> anyhow::Result<Self> {
+        let file = object::File::parse(bytes).ok().filter(|file| file.architecture() == Architecture::X86_64);
+        let file = file.context("it is not x86-64 code")?;
+        let section = file.section_by_name(".text").context("it has no section of code")?;
+        let (bytes, address) = (section.data()?, section.address());
+        let end = address.saturating_add(bytes.len() as u64);
+        ensure!(u32::try_from(end).is_ok(), "its code lies above 4 GB");
+        let last = file.sections().map(|it| it.address().saturating_add(it.size())).max().unwrap_or(end);
+        let absolute = if file.kind() == ObjectKind::Executable { address & !0xf_ffff..last } else { 0..0 };
+        let mut text = Text { bytes, address, absolute, is_instruction: vec![false; bytes.len()], blocks: Vec::new() };
+        let symbols = file.symbols().chain(file.dynamic_symbols()).filter(|it| it.kind() == SymbolKind::Text);
+        let symbols: FxHashMap<u64, &str> = symbols.filter_map(|it| Some((it.address(), it.name().ok()?))).collect();
+        let (mut functions, mut done) = (Vec::new(), address);
+        for range in unwind_table(&file)? {
+            if done <= range.start && range.start < range.end && range.end <= end {
+                done = range.end;
+                let symbol = symbols.get(&range.start).copied().unwrap_or_default().to_owned();
+                let addresses = range.start as u32..range.end as u32;
+                functions.push(Function { addresses, hash: text.disassemble(&range), symbol });
+            }
+        }
+        ensure!(!functions.is_empty(), "its unwind table lists no function");
+        Ok(Code { blocks: text.into_blocks(), functions })
+    }
+}
+
+/// The number of blocks in a file, for the fuzz target.
+#[doc(hidden)]
+pub fn blocks_of_code(bytes: &[u8]) -> usize {
+    Code::read(bytes).map_or(0, |code| code.blocks.len())
+}
+
+/// The addresses of each entry, sorted.
+fn unwind_table(file: &object::File<'_>) -> anyhow::Result<Vec<Range<u64>>> {
+    let section = file.section_by_name(".eh_frame").context("it has no unwind table")?;
+    let bases = BaseAddresses::default().set_eh_frame(section.address());
+    let table = EhFrame::new(section.data()?, LittleEndian);
+    let (mut entries, mut ranges) = (table.entries(&bases), Vec::new());
+    while let Ok(Some(entry)) = entries.next() {
+        if let CieOrFde::Fde(entry) = entry
+            && let Ok(entry) = entry.parse(EhFrame::cie_from_offset)
+        {
+            ranges.push(entry.initial_address()..entry.initial_address().saturating_add(entry.len()));
+        }
+    }
+    ranges.sort_unstable_by_key(|range| (range.start, range.end));
+    Ok(ranges)
+}
+
+impl Text<'_> {
+    fn offset(&self, address: u64) -> usize {
+        address.wrapping_sub(self.address) as usize
+    }
+
+    /// Notes the blocks of a function, and returns its hash.
+    fn disassemble(&mut self, function: &Range<u64>) -> u64 {
+        let mut bytes = self.bytes[self.offset(function.start)..self.offset(function.end)].to_vec();
+        let original = &self.bytes[self.offset(function.start)..][..bytes.len()];
+        let mut decoder = Decoder::with_ip(64, original, function.start, DecoderOptions::NONE);
+        let mut instruction = Instruction::default();
+        self.blocks.push(function.start);
+        while decoder.can_decode() {
+            let position = decoder.position();
+            decoder.decode_out(&mut instruction);
+            if instruction.is_invalid() {
+                break;
+            }
+            let offset = self.offset(instruction.ip());
+            self.is_instruction[offset] = instruction.mnemonic() != Mnemonic::Int3;
+            if instruction.op0_kind() == OpKind::NearBranch64 && instruction.mnemonic() != Mnemonic::Call {
+                self.blocks.push(instruction.near_branch64());
+                self.blocks.extend((instruction.mnemonic() != Mnemonic::Jmp).then_some(instruction.next_ip()));
+            }
+            self.erase_addresses(&instruction, decoder.get_constant_offsets(&instruction), &mut bytes[position..]);
+        }
+        let mut hasher = FxHasher::default();
+        hasher.write(&bytes);
+        hasher.finish()
+    }
+
+    /// Zeroes the constants of an instruction that depend on where something lies. `bytes` begin with it.
+    fn erase_addresses(&self, instruction: &Instruction, constants: ConstantOffsets, bytes: &mut [u8]) {
+        // Short ones stay within a function or a small structure.
+        if constants.displacement_size() >= 4 {
+            bytes[constants.displacement_offset()..][..constants.displacement_size()].fill(0);
+        }
+        let immediate = &mut bytes[constants.immediate_offset()..][..constants.immediate_size()];
+        if let Some(&low) = immediate.first_chunk() {
+            let is_absolute = self.absolute.contains(&u32::from_le_bytes(low).into());
+            if is_absolute || instruction.op0_kind() == OpKind::NearBranch64 {
+                immediate.fill(0);
+            }
+        }
+    }
+
+    fn into_blocks(self) -> Vec<u32> {
+        let is_instruction = |&address: &u64| self.is_instruction.get(self.offset(address)) == Some(&true);
+        let mut blocks: Vec<u32> = self.blocks.iter().copied().filter(is_instruction).map(|it| it as u32).collect();
+        blocks.sort_unstable();
+        blocks.dedup();
+        blocks
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The hash and the blocks of one function at this address.
+    fn disassembled(bytes: &[u8], address: u64) -> (u64, Vec<u32>) {
+        let is_instruction = vec![false; bytes.len()];
+        let mut text = Text { bytes, address, absolute: 0x40_0000..0x50_0000, is_instruction, blocks: Vec::new() };
+        (text.disassemble(&(address..address + bytes.len() as u64)), text.into_blocks())
+    }
+
+    #[test]
+    fn blocks_begin_only_where_instructions_do() {
+        // je +5; call; jmp into the call; ret
+        let bytes = [0x74, 5, 0xe8, 0, 0, 0, 0, 0xeb, 0xfa, 0xc3];
+        assert_eq!(disassembled(&bytes, 100).1, [100, 102, 107]);
+    }
+
+    #[test]
+    fn a_hash_ignores_addresses_but_not_other_constants() {
+        // mov eax, constant; mov edi, address; lea rsi, [rip + place]; call place; ret
+        let function = |constant, place| {
+            [
+                0xb8, constant, 0, 0, 0, 0xbf, place, 0, 0x40, 0, 0x48, 0x8d, 0x35, place, 0, 0, 0, 0xe8, place, 0, 0,
+                0, 0xc3,
+            ]
+        };
+        let [hash, moved, changed] = [(5, 1), (5, 2), (6, 1)].map(|(c, p)| disassembled(&function(c, p), p.into()).0);
+        assert!(hash == moved && hash != changed);
+    }
+
+    #[test]
+    fn a_file_without_code_is_refused_with_the_reason() {
+        assert_eq!(Code::read(b"#!/bin/sh").expect_err("a script").to_string(), "it is not x86-64 code");
+    }
+}

@@ -1,0 +1,111 @@
+//! Block coverage of unchanged solvers, and the search that it guides.
+
+use std::collections::BTreeMap;
+use std::process::Command;
+
+use object::{Object, ObjectSection, ObjectSymbol, SymbolKind};
+
+use crate::support::folder::{Folder, has};
+use crate::support::installed::solver;
+
+const ONLY_SEARCH: &str = "--jobs 1 --seed 1 --no-hunt --no-learn --no-confirm --no-triage";
+const Z3: &str = "--target z3@5.5.0 --reference z3@5.4.2";
+
+type Row = BTreeMap<String, String>;
+
+fn rows(folder: &Folder, table: &str) -> Vec<Row> {
+    csv::Reader::from_path(folder.path(table)).expect("a table").deserialize().map(|row| row.expect("a row")).collect()
+}
+
+/// A column of `blocks.csv`.
+fn counts(folder: &Folder, run: &str, column: &str) -> Vec<u64> {
+    rows(folder, &format!("{run}/blocks.csv")).iter().map(|row| row[column].parse().expect("a count")).collect()
+}
+
+#[test]
+fn a_run_says_what_it_has_reached_and_resumes_and_replays_exactly() {
+    let folder = Folder::new("", &["z3@5.5.0", "z3@5.4.2"]);
+    let search = format!("fuzz --variant work --generator qf-lia --pop 12 {Z3} {ONLY_SEARCH}");
+    let said = folder.run(&format!("{search} --generations 3 --out run"));
+    has(&said, &["reached in z3: ", "changed functions, see"]);
+    folder.run("fuzz --resume run --generations 7");
+    let blocks = counts(&folder, "run", "blocks");
+    assert!(blocks.len() == 8 && blocks.is_sorted() && blocks[0] > 5000 && blocks[7] > blocks[3], "{blocks:?}");
+    let evaluations = rows(&folder, "run/evaluations.csv");
+    let is_child_of_first_part = |row: &Row| {
+        let parent = row["parents"].split(' ').next().and_then(|id| id.parse::<usize>().ok());
+        row["generation"] == "4" && parent.is_some_and(|id| evaluations[id]["survives"] == "false")
+    };
+    assert!(evaluations.iter().any(is_child_of_first_part), "the corpus outlasts a resume");
+    let changed = rows(&folder, "run/changed.csv");
+    let reached = changed.iter().filter(|row| row["reached"] == "true").count() as u64;
+    assert!(reached > 0 && counts(&folder, "run", "changed_functions")[7] == reached);
+    assert!(changed.iter().any(|row| row["function"].starts_with("smt::")));
+
+    folder.run("fuzz --replay run --out again");
+    for file in ["evaluations.csv", "blocks.csv", "changed.csv", "corpus.json"] {
+        assert!(folder.read(&format!("run/{file}")) == folder.read(&format!("again/{file}")), "{file}");
+    }
+    folder.run("report run");
+    has(&folder.read("run/report/report.html"), &["Blocks of the target reached so far", "Changed functions reached"]);
+
+    let next = search.replace("--no-learn", "--known run");
+    folder.run(&format!("{next} --generations 0 --out next"));
+    let seeds = rows(&folder, "next/evaluations.csv").into_iter().filter(|it| it["seed_file"].starts_with("corpus-"));
+    assert!(seeds.count() > 10 && counts(&folder, "next", "blocks")[0] > blocks[0]);
+}
+
+#[test]
+fn breakpoints_make_no_script_slow_and_find_the_library_of_a_launcher() {
+    let script = "(set-logic ALL)(declare-const a String)(assert (= (str.len (str.++ a a)) 4))(check-sat)";
+    let folder = Folder::new(script, &["cvc5@1.4.2", "z3@5.5.0"]);
+    let solvers = "--target cvc5@1.4.2 --reference z3@5.5.0";
+    let search = format!("fuzz --variant work --generator seeds --seeds a.smt2 {solvers} {ONLY_SEARCH}");
+    let said = folder.run(&format!("{search} --generations 0 --out run"));
+    has(&said, &["reached in libcvc5", "corpus of 1 script"]);
+    assert!(counts(&folder, "run", "blocks")[0] > 5000 && !folder.path("run/changed.csv").exists());
+    assert_eq!(rows(&folder, "run/evaluations.csv")[0]["target_result"], "sat");
+}
+
+#[test]
+fn a_stripped_build_differs_from_the_release_in_its_one_changed_function() {
+    let folder = Folder::new("(declare-const a Int)(assert (> a 0))(check-sat)", &[]);
+    let mut bytes = std::fs::read(solver("z3@5.5.0").executable).expect("the solver");
+    let file = object::File::parse(&*bytes).expect("an executable");
+    let is_unused = |name: &str| name.contains("mk_magic_sets") && !name.contains('.');
+    let mut functions = file.symbols().filter(|it| it.kind() == SymbolKind::Text && it.size() > 500);
+    let address = functions.find(|it| it.name().is_ok_and(is_unused)).expect("a function of Datalog").address();
+    let text = file.section_by_name(".text").expect("code");
+    let offset = text.file_range().expect("its place").0 + address - text.address();
+    // The function returns at once.
+    bytes[offset as usize] = 0xc3;
+    folder.write("patched", bytes);
+    let build =
+        Command::new("sh").args(["-c", "strip -o mine patched && chmod +x mine"]).current_dir(folder.path("")).status();
+    assert!(build.expect("binutils").success());
+    let search = "fuzz --variant work --generator seeds --seeds a.smt2 --target ./mine --reference z3@5.5.0";
+    has(&folder.run(&format!("{search} {ONLY_SEARCH} --generations 0 --out run")), &["1 of 1 changed function"]);
+    assert_eq!(folder.read("run/changed.csv"), format!("function,address,reached\n,{address:#x},false\n"));
+    assert!(counts(&folder, "run", "functions")[0] > 500);
+}
+
+#[test]
+fn without_a_fork_server_one_line_says_so_and_the_search_goes_on() {
+    let folder = Folder::new("(declare-const a Int)(assert (> (* a a) 4))(check-sat)", &["z3@5.5.0", "z3@5.4.2"]);
+    let search = format!("fuzz --executor process --variant work --generator seeds --seeds a.smt2 --pop 4 {Z3}");
+    let said = folder.run(&format!("{search} {ONLY_SEARCH} --generations 1 --out run"));
+    assert_eq!(said.matches("z3@5.5.0 gets no block coverage: it has no fork server").count(), 1, "{said}");
+    assert!(rows(&folder, "run/evaluations.csv").len() > 2 && !folder.path("run/blocks.csv").exists());
+    folder.run("fuzz --resume run --generations 2");
+}
+
+#[test]
+fn many_files_that_are_no_seeds_get_one_line() {
+    let folder = Folder::new("", &["z3@5.5.0", "z3@5.4.2"]);
+    (0..5).for_each(|number| folder.write(&format!("seeds/{number}.smt2"), "(check-sat)"));
+    folder.write("seeds/good.smt2", "(declare-const p Bool)(assert p)(check-sat)");
+    let said =
+        folder.run(&format!("fuzz --generator seeds --seeds seeds {Z3} {ONLY_SEARCH} --evaluations 1 --out run"));
+    has(&said, &["5 of 6 files are skipped", "0.smt2 is not used as a seed: nothing is asserted"]);
+    assert!(!said.contains("1.smt2 is not"), "{said}");
+}
