@@ -128,7 +128,7 @@ class Bench:
             ours.recv(4)
             (folder / "instance.smt2").write_text(f"{header}\n{TRIVIAL}")
             no_core_files = struct.pack("3Q", 4, 0, 0) * 6
-            request = no_core_files + struct.pack("2Q", len(header), blanks) + bytes(folder) + b"\0"
+            request = no_core_files + struct.pack("3Q", len(header), blanks, 0) + bytes(folder) + b"\0"
             count, seconds = 500, 0.0
             for _ in range(count):
                 socket.send_fds(ours, [request], [nowhere.fileno()] * 2)

@@ -142,15 +142,20 @@ impl Bench {
     }
 
     /// Sets breakpoints in the target of a new run that wants block coverage. The user is told if it cannot have any.
-    pub(crate) fn cover(&mut self, config: &RunConfig, interrupt: &Interrupt) -> Option<CodeMap> {
+    pub(crate) fn cover(
+        &mut self,
+        config: &RunConfig,
+        interrupt: &Interrupt,
+    ) -> Result<Option<CodeMap>, EvaluateError> {
         if !config.wants_blocks() {
-            return None;
+            return Ok(None);
         }
         let (target, references) =
             (self.session.target.screening(interrupt), self.session.references.screening(interrupt));
         let other_build = references.first().filter(|_| self.session.setting().has_versions);
         let covered = blocks::cover(target.solver(), other_build, interrupt);
-        self.keep_breakpoints(covered, interrupt)
+        // Or the run would go without blocks for good.
+        if interrupt.is_set() { Err(EvaluateError::Interrupted) } else { Ok(self.keep_breakpoints(covered, interrupt)) }
     }
 
     /// The same for a run that goes on, and has this map.

@@ -155,10 +155,11 @@ impl Ladder<'_> {
     ) -> Result<(Behaviour, f64), EvaluateError> {
         let work = work_of(&run.counters, run.timed.cpu_seconds);
         let is_worth = match referred {
-            Some(referred) => {
+            // A quick script has been referred only because of breakpoints.
+            Some(referred) if run.timed.cpu_seconds >= self.rungs.first.as_secs_f64() => {
                 matches!(referred, Ok((0, timed, _)) if timed.answer.is_solved() && timed.cpu_seconds < run.timed.cpu_seconds * 0.7)
             }
-            None => run.timed.answer.is_solved() && !is_trivial(work, self.has_versions),
+            _ => run.timed.answer.is_solved() && !is_trivial(work, self.has_versions),
         };
         let Some(reference) = self.references.first().filter(|_| is_worth) else {
             return Ok((Behaviour::new(None, &run.counters), 0.0));

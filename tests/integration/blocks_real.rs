@@ -61,7 +61,7 @@ fn breakpoints_make_no_script_slow_and_find_the_library_of_a_launcher() {
     let folder = Folder::new(script, &["cvc5@1.4.2", "z3@5.5.0"]);
     let solvers = "--target cvc5@1.4.2 --reference z3@5.5.0";
     let search = format!("fuzz --variant work --generator seeds --seeds a.smt2 {solvers} {ONLY_SEARCH}");
-    let said = folder.run(&format!("{search} --generations 0 --out run"));
+    let said = folder.run(&format!("{search} --evaluations 1 --out run"));
     has(&said, &["reached in libcvc5", "corpus of 1 script"]);
     assert!(counts(&folder, "run", "blocks")[0] > 5000 && !folder.path("run/changed.csv").exists());
     assert_eq!(rows(&folder, "run/evaluations.csv")[0]["target_result"], "sat");
@@ -84,7 +84,7 @@ fn a_stripped_build_differs_from_the_release_in_its_one_changed_function() {
         Command::new("sh").args(["-c", "strip -o mine patched && chmod +x mine"]).current_dir(folder.path("")).status();
     assert!(build.expect("binutils").success());
     let search = "fuzz --variant work --generator seeds --seeds a.smt2 --target ./mine --reference z3@5.5.0";
-    has(&folder.run(&format!("{search} {ONLY_SEARCH} --generations 0 --out run")), &["1 of 1 changed function"]);
+    has(&folder.run(&format!("{search} {ONLY_SEARCH} --evaluations 1 --out run")), &["1 of 1 changed function"]);
     assert_eq!(folder.read("run/changed.csv"), format!("function,address,reached\n,{address:#x},false\n"));
     assert!(counts(&folder, "run", "functions")[0] > 500);
 }
@@ -107,5 +107,5 @@ fn many_files_that_are_no_seeds_get_one_line() {
     let said =
         folder.run(&format!("fuzz --generator seeds --seeds seeds {Z3} {ONLY_SEARCH} --evaluations 1 --out run"));
     has(&said, &["5 of 6 files are skipped", "0.smt2 is not used as a seed: nothing is asserted"]);
-    assert!(!said.contains("1.smt2 is not"), "{said}");
+    assert!(!said.contains("1.smt2"), "{said}");
 }

@@ -63,7 +63,7 @@ fn scheduled_sources<'a>(setup: &Setup<'_>) -> Vec<(&'a dyn ScriptSource, u32)> 
     let probes = (variant != Variant::WorkNoProbes).then_some((&FEW_PROBES as &dyn ScriptSource, MOST_PROBES));
     let mut sources: Vec<(&dyn ScriptSource, u32)> = vec![(&Theories, size)];
     if setup.config.wants_blocks() {
-        let has_corpus = variant.is_work() && variant != Variant::WorkNoCoverage && setup.code.is_some();
+        let has_corpus = variant.is_work() && variant != Variant::WorkNoCoverage;
         sources = vec![
             (&Seeds, size.saturating_mul(SEEDS_PER_MEMBER)),
             (&Theories, size.div_ceil(2)),

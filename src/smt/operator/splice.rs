@@ -4,9 +4,13 @@ use super::crossover::conjoined;
 use super::declarations::{assertion_point, tidy};
 use super::mutation::{has_own_sort, is_free_place, is_movable};
 use super::position::Occurrences;
+use super::seed::remove_annotations;
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::parser::{ParseOptions, parse};
+use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, TermId, Terms};
+use crate::smt::smtlib::term::{TermId, Terms};
 use crate::support::random::{FuzzRng, chance, pick};
 
 /// How likely the guest gives its settings if it has any, and otherwise all its assertions.
@@ -18,7 +22,10 @@ pub(crate) fn spliced(home: &Script, guest: &Script, rng: &mut FuzzRng) -> Optio
     if guest.commands.iter().any(|it| is_option(it) || it.has_tactic()) && chance(rng, SETTINGS) {
         return Some(with_settings(home, guest));
     }
-    let mut child = conjoined(home, guest);
+    // Both may have given the same name to a term, and a pattern would keep the old name of a renamed function.
+    let mut guest = guest.clone();
+    remove_annotations(&mut guest);
+    let mut child = conjoined(home, &guest);
     let received = child.assertions().count().checked_sub(home.assertions().count()).filter(|count| *count > 0)?;
     if !chance(rng, ASSERTIONS) {
         graft(&mut child, received, rng)?;
@@ -28,7 +35,14 @@ pub(crate) fn spliced(home: &Script, guest: &Script, rng: &mut FuzzRng) -> Optio
             *logic = Symbol::new(if logic.as_str().starts_with("HO_") { "HO_ALL" } else { "ALL" });
         }
     }
-    Some(child)
+    reads_back(&child).then_some(child)
+}
+
+/// A received name may be one that a command kept as text declares, such as a constructor.
+fn reads_back(script: &Script) -> bool {
+    let dialect = Dialect::SmtLib26;
+    let text = print(script, dialect, &PrintOptions::default());
+    text.is_ok_and(|text| parse(&text, "", &ParseOptions { dialect: Some(dialect) }).is_ok())
 }
 
 fn is_option(command: &Command) -> bool {
@@ -55,9 +69,7 @@ fn graft(script: &mut Script, received: usize, rng: &mut FuzzRng) -> Option<()> 
     let end = assertion_point(script);
     let roots: Vec<TermId> = script.commands.drain(end.checked_sub(received)?..end).flat_map(|it| it.terms()).collect();
     let terms = &script.terms;
-    // A name for a term must not occur twice.
-    let is_given = |&it: &TermId| is_movable(terms, it) && !matches!(terms.head(it), Head::Annotation(_));
-    let mut given: Vec<TermId> = terms.subterms(roots.into_iter()).filter(is_given).collect();
+    let mut given: Vec<TermId> = terms.subterms(roots.into_iter()).filter(|&it| is_movable(terms, it)).collect();
     let fits = |terms: &Terms, place| {
         has_own_sort(terms, place) && given.iter().any(|&it| terms.sort(it) == terms.sort(place))
     };
@@ -71,19 +83,34 @@ fn graft(script: &mut Script, received: usize, rng: &mut FuzzRng) -> Option<()> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
-    use crate::smt::smtlib::printer::{PrintOptions, print};
     use crate::support::random::rng_for;
+
+    fn read(text: &str) -> Script {
+        parse(text, "", &ParseOptions::default()).unwrap_or_else(|it| panic!("{it}: {text}"))
+    }
+
+    #[test]
+    fn no_child_has_a_name_twice() {
+        let home = read("(declare-datatypes ((E 0)) (((a) (b))))(declare-const e E)(assert (! (= e b) :named n))");
+        let guest = read("(declare-const a Int)(assert (> a 0))");
+        let children = |guest: &Script| -> Vec<_> {
+            (0..40).filter_map(|it| spliced(&home, guest, &mut rng_for(0, 0, it))).collect()
+        };
+        let children = [children(&guest), children(&read("(declare-const p Bool)(assert (! p :named n))"))].concat();
+        assert!(children.len() >= 40);
+        for child in &children {
+            let text = print(child, Dialect::SmtLib26, &PrintOptions::default()).expect("text");
+            assert!(text.matches(":named").count() <= 1 && !text.contains(" a ()"), "{text}");
+        }
+    }
 
     #[test]
     fn children_are_well_sorted_and_take_each_kind_of_part() {
-        let read = |text: &str| parse(text, "", &ParseOptions::default()).unwrap_or_else(|it| panic!("{it}: {text}"));
         let home = read("(set-logic QF_LIA)(declare-const x Int)(push 1)(assert (> x 1))(check-sat)");
         let guest =
             read("(set-option :smt.mbqi false)(declare-const x String)(assert (= (str.len x) 7))(check-sat-using smt)");
         let child = |slot| spliced(&home, &guest, &mut rng_for(0, 0, slot)).expect("both have an integer");
-        let texts: Vec<String> = (0..60)
+        let texts: Vec<String> = (0..300)
             .map(|slot| print(&child(slot), Dialect::SmtLib26, &PrintOptions::default()).expect("text"))
             .collect();
         for text in &texts {

@@ -138,7 +138,7 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     config.screening =
         config.ladder.then(|| bench.calibrated(&config, &general, earlier.small_scripts, interrupt)).transpose()?;
     let mut bench = bench.screening(config.screening, interrupt);
-    let code = bench.cover(&config, interrupt);
+    let code = bench.cover(&config, interrupt)?;
     earlier.recheck(&mut store, &bench.session, interrupt)?;
     let directory = RunDirectory::create(out)?;
     for note in &notes {

@@ -33,7 +33,7 @@ pub(super) fn read(folder: &Path, fragment: &Fragment, console: &Console) -> any
         match seed(path, fragment) {
             Ok(script) => seeds.push((name, script)),
             Err(reason) => {
-                tracing::warn!(file = name, reason = format!("{reason:#}"), "not a seed");
+                tracing::info!(file = name, reason = format!("{reason:#}"), "not a seed");
                 skipped.push(format!("{name} is not used as a seed: {reason:#}"));
             }
         }

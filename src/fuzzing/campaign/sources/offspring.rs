@@ -42,8 +42,10 @@ impl ScriptSource for Offspring {
             Offspring::Population => generation.parents(&slots),
             Offspring::Random => Vec::new(),
         };
+        // The corpus is empty at first, without block coverage, and while all seeds are slow.
+        let is_random = *self == Offspring::Random || (*self == Offspring::Corpus && parents.is_empty());
         let parent = |rng: &mut FuzzRng| -> Option<(Script, Option<IndividualId>)> {
-            if *self != Offspring::Random {
+            if !is_random {
                 return pick(rng, &parents).map(|it| (it.script.clone(), Some(it.id)));
             }
             let generated = state.schedule.as_ref().filter(|_| setup.seeds.is_empty() || chance(rng, 0.5));
@@ -89,7 +91,7 @@ fn mutate(script: &mut Script, count: usize, setup: &Setup<'_>, rng: &mut FuzzRn
 /// What the script's logic allows, or else one of the theories that the user has asked for; `None` if there is no limit.
 fn limits(script: &Script, setup: &Setup<'_>, rng: &mut FuzzRng) -> Option<Fragment> {
     match script.logic() {
-        Some(logic) if logic.as_str() != parts::LOGIC => Some(setup.fragment.in_logic(logic.as_str())),
+        Some(logic) if logic.as_str() != parts::LOGIC => parts::limits_of(logic.as_str(), setup.fragment),
         _ if setup.config.generator == parts::ALL => None,
         _ => pick(rng, &parts::of(&setup.config.generator))?.limits(setup.fragment),
     }

@@ -53,12 +53,15 @@ static PARTS: [Part; 21] = [
 ];
 
 impl Part {
-    /// What its logic allows of a fragment; `None` if it has no limits.
     pub(crate) fn limits(&self, fragment: &Fragment) -> Option<Fragment> {
-        // The table has no operators for these letters.
-        let letters = self.logic.replace("DT", "").replace("HORN", "QF_LIA");
-        (self.logic != LOGIC).then(|| fragment.in_logic(&letters))
+        limits_of(self.logic, fragment)
     }
+}
+
+/// What a logic allows of a fragment; `None` if it has no limits.
+pub(crate) fn limits_of(logic: &str, fragment: &Fragment) -> Option<Fragment> {
+    // The table has no operators for these letters.
+    (logic != LOGIC).then(|| fragment.in_logic(&logic.replace("DT", "").replace("HORN", "QF_LIA")))
 }
 
 /// The names of all generators that a search can have.
