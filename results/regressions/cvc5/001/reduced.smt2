@@ -1,4 +1,4 @@
-(declare-fun a () (_ BitVec 16))
-(declare-fun b () (_ BitVec 16))
-(assert (distinct (bvmul a (bvor (bvor a b) b)) (bvmul a (bvor a b))))
+(declare-fun a () (_ BitVec 68))
+(declare-fun b () (_ BitVec 68))
+(assert (distinct (bvmul b (bvand (bvand b a) b)) (bvmul b (bvand a b))))
 (check-sat)

@@ -1,7 +1,4 @@
-(set-logic QF_NIA)
 (declare-fun a () Int)
 (declare-fun b () Int)
-(declare-fun c () Int)
-(assert (= (div (div a c) (- c b)) c))
-(assert (= c (+ a a)))
+(assert (distinct b (+ (* 2 a) (* (- 1) (int.pow2 b)) (* a a))))
 (check-sat)

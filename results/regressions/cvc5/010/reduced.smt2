@@ -1,6 +1,6 @@
 (set-logic QF_NIA)
 (declare-fun a () Int)
 (declare-fun b () Int)
-(assert (distinct a (* b 4)))
-(assert (distinct (- 1 (mod a 4)) 0))
+(declare-fun c () Int)
+(assert (< 1 (div (div 0 a b) (div c b))))
 (check-sat)

@@ -1,5 +1,3 @@
-(set-logic NRA)
 (declare-fun a () Real)
-(declare-fun b () Real)
-(assert (forall ((q0 Real)) (or (<= (* b q0) (* q0 (- 2.5) q0)) (= (* q0 a) b))))
+(assert (> (sqrt a) (exp a)))
 (check-sat)

@@ -1,3 +1,4 @@
 (declare-fun a () Int)
-(assert (forall ((q0 Int)) (= (mod (+ a a) 4) (abs q0))))
+(declare-fun b () Int)
+(assert (< (int.log2 a) (int.log2 b)))
 (check-sat)

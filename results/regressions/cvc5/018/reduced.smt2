@@ -1,5 +1,3 @@
-(set-logic BV)
-(declare-fun a () (_ BitVec 16))
-(declare-fun b () (_ BitVec 16))
-(assert (forall ((q0 (_ BitVec 16))) (or (= b (bvand b (bvand q0 #x0001))) (distinct (bvand b q0) a))))
+(declare-fun a () (Set Int))
+(assert (set.member (int.pow2 (set.choose a)) (set.minus a (set.singleton 1))))
 (check-sat)

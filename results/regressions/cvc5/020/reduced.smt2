@@ -1,4 +1,5 @@
-(set-logic NRA)
 (declare-fun a () Real)
-(assert (forall ((q0 Real)) (or (> (+ (/ a q0) 1.0) 0.0) (= (+ a q0) q0))))
+(declare-fun b () Real)
+(assert (> (* a b) 0.0))
+(assert (not (> (- b a) (* a b a))))
 (check-sat)

@@ -1,4 +1,3 @@
-(declare-fun a () Int)
-(declare-fun b () (Seq Int))
-(assert (= (seq.extract b 0 (seq.nth (seq.unit 0) a)) b))
+(declare-fun a () String)
+(assert (= (str.++ a "a") (str.from_code (str.len a))))
 (check-sat)

@@ -1,5 +1,3 @@
-(declare-fun a () Int)
-(declare-fun b () (Seq Int))
-(declare-fun c () (Seq Int))
-(assert (not (seq.contains b (seq.extract c 1 a))))
+(declare-fun a () String)
+(assert (str.in_re a ((_ re.^ 3) (str.to_re a))))
 (check-sat)

@@ -1,3 +1,3 @@
 (declare-fun a () String)
-(assert (= (str.substr a 1 (str.len a)) ""))
+(assert (= (re.range a a) re.allchar))
 (check-sat)

@@ -1,5 +1,4 @@
-(declare-fun a () Int)
-(declare-fun b () (Seq Int))
-(declare-fun c () (Seq Int))
-(assert (= (seq.unit 3) (seq.unit (seq.indexof b c a))))
+(declare-fun a () String)
+(declare-fun b () String)
+(assert (=> (str.contains a b) (str.contains b a)))
 (check-sat)

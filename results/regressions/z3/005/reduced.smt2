@@ -1,5 +1,3 @@
-(declare-fun a () Real)
-(declare-fun b () Bool)
-(assert (forall ((q0 Real)) (distinct (/ a q0) q0)))
-(assert (or b (= (/ 0.0 0.0) 0.0)))
+(declare-fun a () String)
+(assert (not (str.is_digit (str.replace "0" a "0c"))))
 (check-sat)

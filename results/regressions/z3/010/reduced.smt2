@@ -1,5 +1,4 @@
-(declare-fun a () String)
-(declare-fun b () String)
-(declare-fun c () Int)
-(assert (not (>= 0 (str.indexof a b c))))
+(declare-fun a (Real) Bool)
+(declare-fun b () Int)
+(assert (forall ((c Int) (d Int)) (forall ((e Real)) (! (not (> (- b d) c)) :pattern ((a e))))))
 (check-sat)

@@ -1,4 +1,4 @@
-(declare-fun a () String)
-(assert (str.in_re a (re.++ (re.* (str.to_re "a")) (re.++ (re.* (str.to_re "1")) (re.* (str.to_re "a"))))))
-(assert (< 11 (str.len a)))
+(declare-fun a () Bool)
+(define-funs-rec ((r0 ((q0 Int)) Bool)(r1 ((q0 Int)) Bool)) ((r1 q0) (ite (= q0 0) a (r0 (- q0 1)))))
+(assert (r0 838))
 (check-sat)

@@ -1,5 +1,3 @@
-(declare-fun a () String)
-(declare-fun b () String)
-(assert (not (str.suffixof a b)))
-(assert (str.suffixof a (str.++ a b)))
+(declare-fun a () (Array Int Int))
+(assert (= (store (lambda ((q0 Int)) q0) 1 1) (store a 1 1)))
 (check-sat)

@@ -1,0 +1,8 @@
+(declare-fun a () Int)
+(declare-fun b () Int)
+(declare-fun c () Bool)
+(define-fun-rec r0 ((q0 Int)) Int (ite c a 1))
+(assert (not (distinct (r0 b) 1)))
+(define-fun d () Int (* b a))
+(minimize d)
+(check-sat)

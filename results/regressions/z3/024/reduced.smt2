@@ -1,0 +1,3 @@
+(declare-fun a (RegLan) String)
+(assert (exists ((b RegLan)) (= (a re.allchar) (a b))))
+(check-sat)

@@ -1,0 +1,5 @@
+(declare-fun a () String)
+(declare-fun b () String)
+(assert (not (str.suffixof a b)))
+(assert (str.suffixof a (str.++ a b)))
+(check-sat)

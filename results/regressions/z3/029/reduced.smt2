@@ -1,0 +1,4 @@
+(set-option :produce-proofs true)
+(declare-fun a () Int)
+(assert (= "a" (str.from_code a)))
+(check-sat)

@@ -1,0 +1,2 @@
+(assert (forall ((a String)) (= re.allchar (re.range a a))))
+(check-sat)

@@ -1,0 +1,2 @@
+(assert (distinct "" "a"))
+(check-sat-using (then (or-else smtfd skip) smt))

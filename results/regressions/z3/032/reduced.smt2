@@ -1,0 +1,8 @@
+(set-option :produce-proofs true)
+(declare-fun a () String)
+(declare-fun b () Int)
+(declare-fun c () String)
+(assert (distinct (str.to_code a) b))
+(push 1)
+(assert (= 1 (str.to_code c)))
+(check-sat)

@@ -1,0 +1,5 @@
+(set-option :produce-proofs true)
+(declare-fun a () Int)
+(declare-fun b () Int)
+(assert (not (exists ((c Int)) (> a (- b c)))))
+(check-sat)

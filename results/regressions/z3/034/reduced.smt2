@@ -1,0 +1,5 @@
+(declare-fun a () String)
+(declare-fun b () String)
+(declare-fun c () Int)
+(assert (char.<= (seq.nth a (char.to_int (seq.nth b c))) (seq.nth b (char.to_int (seq.nth b c)))))
+(check-sat)

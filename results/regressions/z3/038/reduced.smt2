@@ -1,0 +1,7 @@
+(declare-fun a () (Seq Real))
+(declare-fun b () (Seq Real))
+(declare-fun c () Int)
+(assert (= a (seq.extract b 0 c)))
+(push 1)
+(assert (= (seq.indexof a b c) c))
+(check-sat)

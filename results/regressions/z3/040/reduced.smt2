@@ -1,0 +1,6 @@
+(declare-fun a () Int)
+(declare-fun b () String)
+(declare-fun c () Bool)
+(declare-fun d () Int)
+(assert (< (str.indexof "a" b (ite c a d)) 0))
+(check-sat)

@@ -1,0 +1,6 @@
+(declare-datatypes ((a 0)) (((b (c (Array RoundingMode Int))) (d (e (Array RoundingMode Int)) (f a)))))
+(declare-fun g () (Array RoundingMode Int))
+(define-fun-rec r0 ((q0 a) (q1 (Array RoundingMode Int))) (Array RoundingMode Int) g)
+(declare-fun h () RoundingMode)
+(assert (> 0 (select (r0 (d g (b (store g h 0))) g) h)))
+(check-sat)

@@ -1,0 +1,5 @@
+(declare-fun a () (Array Int RoundingMode))
+(declare-fun b () Int)
+(declare-fun c () RoundingMode)
+(assert (distinct (select (store a b (select a 0)) 0) c))
+(check-sat)

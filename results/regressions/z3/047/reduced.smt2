@@ -1,0 +1,7 @@
+(declare-fun x0 () (Seq Int))
+(declare-fun x6 () (Array Int Int))
+(declare-fun x10 () Bool)
+(declare-fun var1 () (Seq Int))
+(assert (forall ((q0 (Array Int Int))) (= (seq.map q0 x0) var1)))
+(assert (=> x10 (= x0 (seq.map x6 x0))))
+(check-sat)

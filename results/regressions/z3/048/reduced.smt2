@@ -1,0 +1,5 @@
+(declare-fun a () String)
+(declare-fun b () String)
+(assert (str.< b "a"))
+(assert (str.contains (str.++ a b) (str.++ "a" a)))
+(check-sat)

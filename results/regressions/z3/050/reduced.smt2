@@ -1,0 +1,6 @@
+(declare-fun a () String)
+(declare-fun b () String)
+(declare-fun c () String)
+(assert (< (str.to_code a) (str.to_code b)))
+(assert (not (distinct c (str.replace (str.replace c b b) a b))))
+(check-sat)

@@ -1,0 +1,5 @@
+(declare-fun a () String)
+(declare-fun b () RegLan)
+(assert (str.in_re a re.allchar))
+(assert (not (str.in_re a (re.* (re.union re.allchar b)))))
+(check-sat)

@@ -1,0 +1,7 @@
+(declare-fun x0 () Int)
+(declare-fun var1 () Int)
+(assert (>= x0 (* 1 var1)))
+(define-fun var0 () Int (* x0 x0))
+(maximize var0)
+(maximize x0)
+(check-sat)

@@ -1,0 +1,3 @@
+(declare-fun a () (Seq RoundingMode))
+(assert (= (seq.prefixof (seq.unit RTZ) a) false))
+(check-sat)

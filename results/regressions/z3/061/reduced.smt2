@@ -1,0 +1,7 @@
+(declare-fun x0 () Int)
+(declare-fun x1 () Int)
+(push 1)
+(assert (<= (rem x0 (rem x0 268435455)) (rem x1 2)))
+(define-fun var0 () Int (rem (- 8) x1))
+(minimize var0)
+(check-sat)

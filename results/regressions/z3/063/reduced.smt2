@@ -1,0 +1,5 @@
+(declare-datatypes ((a 0)) (((b (c RegLan) (d Int)))))
+(declare-fun e () a)
+(define-fun f () Int (d e))
+(minimize f)
+(check-sat)

@@ -1,0 +1,5 @@
+(declare-fun a () (Seq Int))
+(declare-fun b () (Seq Int))
+(declare-fun c () Int)
+(assert (not (> 1 (seq.indexof a b c))))
+(check-sat)

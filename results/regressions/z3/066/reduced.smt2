@@ -1,0 +1,5 @@
+(declare-fun a () String)
+(declare-fun b () Int)
+(assert (forall ((c Int)) (> (abs (abs b)) (abs (str.to_int a)))))
+(assert (forall ((c String)) (= (str.to_int a) (abs (str.to_int a)))))
+(check-sat)

@@ -1,0 +1,6 @@
+(declare-fun x0 () (Seq Int))
+(declare-fun x1 () (Seq Int))
+(declare-fun x3 () Int)
+(assert (seq.suffixof x0 (seq.at (seq.at x1 x3) x3)))
+(assert (not (seq.suffixof (seq.at (seq.at x0 x3) x3) x0)))
+(check-sat)

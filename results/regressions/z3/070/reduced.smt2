@@ -1,0 +1,5 @@
+(declare-fun a () Int)
+(assert (= (str.from_int a) (str.from_int 788)))
+(push 1)
+(assert (forall ((b Int)) (= (str.len (str.from_int b)) 1)))
+(check-sat)

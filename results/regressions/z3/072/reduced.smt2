@@ -1,0 +1,5 @@
+(declare-fun a () String)
+(assert (not (str.in_re a (re.comp (re.range a a)))))
+(assert (forall ((b RegLan)) (str.in_re a (re.comp b))))
+(assert (str.in_re a (re.comp (re.range a a))))
+(check-sat)

@@ -1,0 +1,3 @@
+(declare-fun a () (Seq RegLan))
+(assert (forall ((b (Seq RegLan))) (seq.prefixof (seq.++ a a) b)))
+(check-sat)

@@ -1,0 +1,7 @@
+(declare-fun a () (Seq Int))
+(declare-fun b () (Seq Int))
+(declare-fun c () Bool)
+(declare-fun d () Int)
+(assert (ite (not (= b a)) c true))
+(assert (> (seq.indexof a a d) (seq.indexof a b d)))
+(check-sat)

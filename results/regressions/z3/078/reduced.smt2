@@ -1,0 +1,7 @@
+(declare-fun x1 () String)
+(declare-fun x2 () String)
+(define-funs-rec ((r0 ((q0 String) (q1 String)) String)(r1 ((q0 String) (q1 String)) String)) ((ite (exists ((q2 String)) (= (re.comp (str.to_re "0")) (str.to_re "a"))) q1 (r0 "0010baba1" "1b")) (ite (distinct (re.comp (str.to_re "0")) (re.range "0" "a")) q1 (r1 q0 x1))))
+(declare-fun var0 () Bool)
+(assert (or (not (forall ((q0 RegLan) (q1 String)) (not (str.contains (r0 q1 x2) q1)))) (not var0)))
+(assert (not (distinct (re.comp (re.comp (re.comp (str.to_re "a")))) ((_ re.loop 2 1) (str.to_re "c")))))
+(check-sat)

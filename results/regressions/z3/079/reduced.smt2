@@ -1,0 +1,5 @@
+(declare-fun a () (Seq Int))
+(declare-fun b () (Seq Int))
+(declare-fun c () Int)
+(assert (not (seq.contains a (seq.extract b 1 c))))
+(check-sat)

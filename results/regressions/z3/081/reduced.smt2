@@ -1,0 +1,5 @@
+(declare-fun a () String)
+(declare-fun b () Int)
+(assert (= "" (str.substr a 1 b)))
+(assert (not (str.contains a (str.replace "a" "" (str.at "0" b)))))
+(check-sat)

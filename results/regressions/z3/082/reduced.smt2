@@ -1,0 +1,8 @@
+(declare-fun x2 () Int)
+(declare-fun var18 () (Seq Int))
+(declare-fun var20 () (Seq Int))
+(declare-fun var0 () (Seq Int))
+(declare-fun var1 () (Seq Int))
+(declare-fun var3 () Int)
+(assert (distinct (seq.contains (seq.++ var0 (ite (seq.contains (seq.at (seq.at var0 x2) var3) var20) var18 var0) var1) (seq.++ var1 (ite (seq.contains (seq.at (seq.at var0 x2) var3) var20) var18 var0) var0)) (seq.contains var0 var1)))
+(check-sat)

@@ -1,0 +1,7 @@
+(declare-fun x0 () (Seq (Set Int)))
+(declare-fun x1 () Int)
+(declare-fun x2 () (Set Int))
+(assert (= (union (seq.nth x0 x1) x2) x2))
+(define-fun var0 () Int x1)
+(maximize var0)
+(check-sat)
