@@ -76,9 +76,13 @@ impl CauseReport {
         }
         if let Some(culprit) = &self.culprit {
             let _ = write!(cause, "\n\nBisection: {}.", plain(&culprit.to_string()));
-        } else if let Some(Onset { good, bad }) = &self.onset {
+        } else if let Some(Onset { good, bad, also_bad }) = &self.onset {
             let [good, bad] = [good, bad].map(|version| plain(version.as_str()));
             let _ = write!(cause, "\n\nIn short runs, version {good} answers the script and {bad} does not.");
+            if !also_bad.is_empty() {
+                let earlier: Vec<String> = also_bad.iter().map(|version| plain(version.as_str())).collect();
+                let _ = write!(cause, " It also fails in {}.", earlier.join(", "));
+            }
         }
         if !self.cures.is_empty() {
             let _ = write!(
@@ -118,17 +122,20 @@ impl fmt::Display for Certainty {
     }
 }
 
-/// Two versions between which a script begins to fail. Unlike a [`Culprit`], it leaves out the releases that are not set up.
+/// The last two versions between which a script begins to fail. Unlike a [`Culprit`], it leaves out the releases that are not set up.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct Onset {
     pub(crate) good: Version,
     pub(crate) bad: Version,
+    /// The versions before `good` in which it fails too.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) also_bad: Vec<Version>,
 }
 
 impl Onset {
-    /// Whether one change can lie in both ranges.
-    pub(crate) fn overlaps(&self, other: &Onset) -> bool {
-        self.good < other.bad && other.good < self.bad
+    /// Whether the same releases may cure both scripts.
+    pub(crate) fn agrees_with(&self, other: &Onset) -> bool {
+        self.good < other.bad && other.good < self.bad && self.also_bad == other.also_bad
     }
 }
 

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use super::signature::Signature;
-use crate::defects::reports::CauseReport;
+use crate::defects::reports::{CauseReport, Onset};
 
 /// What is compared of a defect.
 #[derive(Debug)]
@@ -19,7 +19,8 @@ impl From<&CauseReport> for Signature {
             operators: cause.operators.clone(),
             needs: cause.needs.clone(),
             known_limit: cause.known_limit,
-            onset: cause.onset.clone(),
+            // Each run had its own releases set up.
+            onset: cause.onset.clone().map(|onset| Onset { also_bad: Vec::new(), ..onset }),
             theory: cause.theory.clone(),
             ..Signature::default()
         }

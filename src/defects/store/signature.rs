@@ -136,7 +136,7 @@ impl Signature {
 
     /// Whether different releases cure the two.
     pub(super) fn begins_elsewhere(&self, other: &Signature) -> bool {
-        self.onset.as_ref().zip(other.onset.as_ref()).is_some_and(|(one, other)| !one.overlaps(other))
+        self.onset.as_ref().zip(other.onset.as_ref()).is_some_and(|(one, other)| !one.agrees_with(other))
     }
 
     /// Whether the two need different commands, or are about different theories. A missing rewrite shows in all.

@@ -46,7 +46,7 @@ impl Issue<'_> {
 
 impl History {
     /// Adds the two releases that short runs have found.
-    pub(crate) fn add(&mut self, Onset { good, bad }: &Onset) {
+    pub(crate) fn add(&mut self, Onset { good, bad, .. }: &Onset) {
         for (version, verdict) in [(good, Verdict::Answers), (bad, Verdict::Slow)] {
             if let Err(place) = self.older.binary_search_by(|(known, ..)| known.cmp(version))
                 && self.newest.as_ref().is_none_or(|newest| version < newest)

@@ -16,6 +16,7 @@ use crate::smt::operator::declarations::assertion_indices;
 use crate::smt::operator::normal::{OPENINGS, opened};
 use crate::smt::operator::objectives::with_defined_objectives;
 use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::runtime::ran_out;
 use crate::support::note;
 
 /// Checks that one candidate may take to drop assertions. A reduction does the rest.
@@ -28,6 +29,20 @@ pub(super) fn looks_slow(slow: &Slow<'_>, script: &Script, work: &Work<'_>) -> R
     Ok(slow.judge(script, Rigour::Look, work.interrupt)? == Judgement::Holds)
 }
 
+/// Whether the target answers a form of a search's candidate within the limit. The ladder's last step is shorter than that.
+pub(super) fn is_answered_after_all(
+    entry: &Entry,
+    script: &Script,
+    slow: &Slow<'_>,
+    work: &Work<'_>,
+) -> Result<bool, OracleError> {
+    if entry.found.individual.is_none() {
+        return Ok(false);
+    }
+    let run = slow.screen_target(script, None, slow.settings.limit, work.interrupt)?;
+    Ok(run.answer.is_solved() && !ran_out(&run, slow.settings.limit))
+}
+
 impl Session {
     /// The narrowed form or a dismissal, and the parts that are slow without what it needs.
     pub(super) fn narrowed(&self, entry: &Entry, work: &Work<'_>) -> Result<(Fact, Vec<Script>), OracleError> {
@@ -38,6 +53,10 @@ impl Session {
             Ok(script) => script,
             Err(why) => return Ok((Fact::Dismissed(why), Vec::new())),
         };
+        // Short runs on the releases in between say nothing about a script that is only a little slow.
+        if !self.between.is_empty() && is_answered_after_all(entry, &entry.found.script.0, &quick, work)? {
+            return Ok((Fact::Dismissed(Dismissal::Answered), Vec::new()));
+        }
         let mut narrowed = self.needed(&script, &|script| looks_slow(&quick, script, work), work)?;
         let Form { script: Stored(result), signature } = &narrowed.0;
         let is_doubtful = *result != script && signature.iter().all(|it| it.missing_rewrites.len() != 1);

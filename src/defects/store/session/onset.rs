@@ -1,4 +1,4 @@
-//! Finds the release at which a script turns slow, by halving those between the reference and the target.
+//! Finds the releases between the reference and the target in which a script fails.
 
 use super::Session;
 use crate::defects::oracle::OracleError;
@@ -13,7 +13,6 @@ impl Session {
     /// `None` if no release between the two is set up, or if only a further reference answers the script.
     pub(super) fn onset(&self, script: &Script, work: &Work<'_>) -> Result<Option<Onset>, OracleError> {
         let Some(reference) = self.references.first().filter(|_| !self.between.is_empty()) else { return Ok(None) };
-        let (mut good, mut bad) = (None, self.target.solver().version.clone());
         let question = Question { script, seed: None, limit: self.short_limit(), check_model: false };
         let run = |release: &dyn Prover| -> Result<Timed, OracleError> {
             let timed = release.ask(&question, work.interrupt)?.timed;
@@ -21,23 +20,24 @@ impl Session {
             Ok(timed)
         };
         let answers = |timed: &Timed| timed.answer.is_solved() && !ran_out(timed, question.limit);
-        let mut open: Vec<&InstalledProver> = self.between.iter().collect();
-        while !open.is_empty() {
-            let middle = open.len() / 2;
-            let release = open.remove(middle);
-            let timed = run(release)?;
+        let (mut good, mut failing) = (None, Vec::new());
+        // Halving would miss a release that fails between two that answer.
+        for release in &self.between {
+            let (timed, version) = (run(release)?, release.solver().version.clone());
             // A refusal tells nothing, and neither does an `unknown` on a slow script.
             if answers(&timed) {
-                good = Some(release.solver().version.clone());
-                open.drain(..middle);
+                good = Some(version);
             } else if ran_out(&timed, question.limit) || (work.gives_up && !timed.answer.is_refusal()) {
-                bad = release.solver().version.clone();
-                open.truncate(middle);
+                failing.push(version);
             }
         }
         if good.is_none() && answers(&run(&InstalledProver::new(reference.clone()))?) {
             good = Some(reference.version.clone());
         }
-        Ok(good.map(|good| Onset { good, bad }))
+        Ok(good.map(|good| {
+            let bad = failing.iter().find(|&it| *it > good).unwrap_or(&self.target.solver().version).clone();
+            failing.retain(|it| *it < good);
+            Onset { good, bad, also_bad: failing }
+        }))
     }
 }

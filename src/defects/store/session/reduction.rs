@@ -3,7 +3,7 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use super::narrowing::{looks_slow, needed_commands};
+use super::narrowing::{is_answered_after_all, looks_slow, needed_commands};
 use super::{SAMPLED, Session};
 use crate::defects::known::{Modulo, Pattern};
 use crate::defects::oracle::OracleError;
@@ -16,7 +16,6 @@ use crate::defects::store::event::{Dismissal, Fact, Form, Reduced, Stored};
 use crate::defects::store::examine::{Examine, Work};
 use crate::defects::store::signature::{Operators, Signature, applications};
 use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::process::Interrupt;
 
 /// CPU time in which a fork server answers a trivial script.
@@ -82,12 +81,8 @@ impl Session {
         let is_over = || work.is_over();
         let cores = self.cores(work, &is_over);
         let slow = self.slow(&cores, work)?;
-        // The ladder's last step is shorter than the limit, and the reduction of a script that is answered would be in vain.
-        if entry.found.individual.is_some() && entry.reduced.is_none() {
-            let run = slow.screen_target(script, None, cores.limit, work.interrupt)?;
-            if run.answer.is_solved() && !ran_out(&run, cores.limit) {
-                return Ok(Err(Dismissal::Answered));
-            }
+        if entry.reduced.is_none() && is_answered_after_all(entry, script, &slow, work)? {
+            return Ok(Err(Dismissal::Answered));
         }
         let differing = self.differing_operators(script, work)?;
         let needs_one = entry.signature().is_some_and(|it| !it.missing_rewrites.is_disjoint(&differing));
