@@ -1,4 +1,3 @@
-(declare-datatypes ((a 0)) (((b (c RegLan)) (d (e Bool)))))
-(declare-fun f () a)
-(assert (str.in_re "" (c (d ((_ is b) f)))))
-(check-sat)
+(declare-fun x0 () (Array Int Int))
+(assert (< (select x0 0) 0))
+(check-sat-using (then (or-else smtfd skip) smt))

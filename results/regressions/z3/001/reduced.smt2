@@ -1,3 +1,3 @@
-(declare-fun a () String)
-(assert (= (str.++ a "a") (str.from_code (str.len a))))
+(declare-fun a () (Seq (Seq Int)))
+(assert (not (seq.prefixof a (seq.unit (as seq.empty (Seq Int))))))
 (check-sat)

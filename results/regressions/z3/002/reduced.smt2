@@ -1,3 +1,6 @@
-(declare-fun a () String)
-(assert (str.in_re a ((_ re.^ 3) (str.to_re a))))
+(declare-fun a ((Seq RoundingMode)) (Seq Unicode))
+(declare-fun b () (Seq Unicode))
+(declare-fun c () (-> Unicode RoundingMode))
+(push 1)
+(assert (= b (a (seq.map c "a"))))
 (check-sat)

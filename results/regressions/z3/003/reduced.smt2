@@ -1,3 +1,5 @@
 (declare-fun a () String)
-(assert (= (re.range a a) re.allchar))
+(declare-fun b () String)
+(declare-fun c () Int)
+(assert (str.contains (str.++ (str.from_int c) b b) (str.++ a a)))
 (check-sat)

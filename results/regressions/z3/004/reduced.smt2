@@ -1,4 +1,3 @@
 (declare-fun a () String)
-(declare-fun b () String)
-(assert (=> (str.contains a b) (str.contains b a)))
+(assert (str.in_re a ((_ re.^ 3) (str.to_re a))))
 (check-sat)

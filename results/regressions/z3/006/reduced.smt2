@@ -1,4 +1,4 @@
-(declare-fun a () Int)
-(declare-fun b () Bool)
-(assert (forall ((c (Array Int Bool))) (= (store c 0 false) (store c a b))))
+(declare-fun a () String)
+(declare-fun b () String)
+(assert (not (str.prefixof (str.++ a b) b)))
 (check-sat)

@@ -1,5 +1,3 @@
-(declare-fun a () (Array RoundingMode (_ FloatingPoint 5 11)))
-(declare-fun b () (Seq RoundingMode))
-(declare-fun c () (Seq RoundingMode))
-(assert (= (seq.map a c) (seq.map a b)))
+(declare-fun a () String)
+(assert (distinct (re.range "a" a) re.allchar))
 (check-sat)

@@ -1,6 +1,3 @@
-(declare-fun a () Int)
-(declare-fun b () String)
-(declare-fun c () String)
-(assert (>= a (str.to_int b)))
-(assert (not (>= a (str.to_int c))))
+(declare-fun a () String)
+(assert (str.in_re a ((_ re.loop 1) (re.range "a" a))))
 (check-sat)

@@ -1,5 +1,3 @@
-(declare-fun x0 () Int)
-(assert (> (mod 1 x0) x0))
-(define-fun var0 () Int (mod 0 0))
-(maximize var0)
-(check-sat)
+(declare-fun var2 () RegLan)
+(assert (distinct re.allchar var2))
+(check-sat-using (then (or-else smtfd skip) smt))

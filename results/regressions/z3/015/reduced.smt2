@@ -1,4 +1,4 @@
-(declare-fun a (String Int) String)
-(assert (= (a "" 0) ""))
-(assert (forall ((b String)) (str.prefixof b (a (a "" 1) 0))))
+(declare-fun a () (Seq RoundingMode))
+(declare-fun b () (Array Int Int RoundingMode Int))
+(assert (= 1 (seq.foldli b 0 0 a)))
 (check-sat)

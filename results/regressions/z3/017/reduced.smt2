@@ -1,4 +1,4 @@
-(declare-fun a () Bool)
-(define-funs-rec ((r0 ((q0 Int)) Bool)(r1 ((q0 Int)) Bool)) ((r1 q0) (ite (= q0 0) a (r0 (- q0 1)))))
-(assert (r0 838))
+(declare-fun a () String)
+(declare-fun b () Bool)
+(assert (str.in_re "a" (ite b re.allchar (re.range a "a"))))
 (check-sat)

@@ -1,4 +1,2 @@
-(declare-datatypes ((a 0)) (((b) (c (d (Seq Int))) (e (f a)))))
-(declare-fun g () (Seq Int))
-(assert (not (exists ((h a)) (seq.suffixof (d h) g))))
+(assert (= (store (lambda ((q0 Int) (q1 Int)) q1) 0 0 1) (store (store (lambda ((q0 Int) (q1 Int)) q1) 0 0 1) 1 1 1)))
 (check-sat)

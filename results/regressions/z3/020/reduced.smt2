@@ -1,3 +1,2 @@
-(declare-fun a () (Array Int Int))
-(assert (= (store (lambda ((q0 Int)) q0) 1 1) (store a 1 1)))
+(assert (forall ((a String)) (= re.allchar (re.range a a))))
 (check-sat)

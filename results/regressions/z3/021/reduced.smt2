@@ -1,4 +1,2 @@
-(declare-fun x0 () Int)
-(define-fun var0 () Int (div x0 (- x0)))
-(maximize var0)
+(assert (not (forall ((a (Array Int Int))) (distinct a (store (lambda ((q2 Int)) q2) 0 0)))))
 (check-sat)

@@ -1,3 +1,6 @@
-(declare-fun a (RegLan) String)
-(assert (exists ((b RegLan)) (= (a re.allchar) (a b))))
+(declare-fun a () String)
+(declare-fun b () String)
+(assert (<= (str.len a) (str.len b)))
+(assert (str.contains a b))
+(assert (not (= b a)))
 (check-sat)

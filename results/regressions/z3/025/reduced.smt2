@@ -1,4 +1,4 @@
-(declare-fun a (Int Int) Int)
-(declare-fun b () Int)
-(assert (forall ((c Int) (d Int)) (! (forall ((e Int) (f Int)) (! (> (* b 795) (abs c)) :pattern ((a e f)))) :pattern ((a c d)))))
+(declare-fun a (String Int) String)
+(assert (= (a "" 0) ""))
+(assert (forall ((b String)) (str.prefixof b (a (a "" 1) 0))))
 (check-sat)

@@ -1,4 +1,4 @@
 (declare-fun a () String)
 (declare-fun b () String)
-(assert (not (str.prefixof (str.++ b a) a)))
+(assert (= (str.len (str.replace a b a)) (str.to_code b)))
 (check-sat)

@@ -1,5 +1,4 @@
 (declare-fun a () String)
 (declare-fun b () String)
-(assert (not (str.suffixof a b)))
-(assert (str.suffixof a (str.++ a b)))
+(assert (< (str.to_int b) (str.to_int a)))
 (check-sat)

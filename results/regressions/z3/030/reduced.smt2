@@ -1,2 +1,6 @@
-(assert (forall ((a String)) (= re.allchar (re.range a a))))
+(declare-fun x1 () Int)
+(declare-fun x2 () Int)
+(assert (= (+ 0 x2) (div 6 x1)))
+(define-fun var0 () Int x2)
+(maximize var0)
 (check-sat)

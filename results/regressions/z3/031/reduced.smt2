@@ -1,2 +1,6 @@
-(assert (distinct "" "a"))
-(check-sat-using (then (or-else smtfd skip) smt))
+(declare-fun x0 () Int)
+(declare-fun x1 () Int)
+(assert (= (mod (mod (mod x0 x1) x0) x1) x0))
+(define-fun var0 () Int x0)
+(minimize var0)
+(check-sat)

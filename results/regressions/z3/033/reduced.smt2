@@ -1,5 +1,2 @@
-(set-option :produce-proofs true)
-(declare-fun a () Int)
-(declare-fun b () Int)
-(assert (not (exists ((c Int)) (> a (- b c)))))
+(assert (forall ((a String)) (= (str.to_re a) re.allchar)))
 (check-sat)

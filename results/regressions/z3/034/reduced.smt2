@@ -1,5 +1,3 @@
-(declare-fun a () String)
-(declare-fun b () String)
-(declare-fun c () Int)
-(assert (char.<= (seq.nth a (char.to_int (seq.nth b c))) (seq.nth b (char.to_int (seq.nth b c)))))
+(declare-fun a () Bool)
+(assert (or a (not (forall ((b RegLan)) (= (str.to_re "") (ite a b re.allchar))))))
 (check-sat)

@@ -1,5 +1,2 @@
-(declare-fun a () (Array Int Int))
-(declare-fun b () Int)
-(assert (= a (store a 0 b)))
-(assert (= (store (lambda ((q0 Int)) q0) 0 0) a))
-(check-sat)
+(assert (distinct "a" ""))
+(check-sat-using (then (or-else smtfd skip) smt))

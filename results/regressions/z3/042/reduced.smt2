@@ -1,4 +1,5 @@
-(declare-fun a () Real)
+(declare-fun a () (Array (Seq Int) Bool))
+(declare-fun b () (Array (Seq Int) Bool))
 (push 1)
-(assert (= a (sin 3.0)))
+(assert (distinct a (store b (seq.unit 0) true)))
 (check-sat)

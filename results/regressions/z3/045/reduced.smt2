@@ -1,2 +1,5 @@
-(assert (forall ((a (Array Int Int))) (distinct (lambda ((q1 Int)) q1) a)))
+(declare-fun a () String)
+(declare-fun b () String)
+(assert (str.suffixof (str.++ "a" b) (str.++ b a)))
+(assert (not (str.suffixof (str.++ a a) (str.++ "a" b))))
 (check-sat)

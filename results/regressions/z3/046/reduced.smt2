@@ -1,5 +1,4 @@
-(declare-fun a () (Array Int RoundingMode))
-(declare-fun b () Int)
-(declare-fun c () RoundingMode)
-(assert (distinct (select (store a b (select a 0)) 0) c))
+(declare-datatypes ((a 0)) (((b (c RegLan)) (d))))
+(declare-fun e () a)
+(assert ((_ is b) e))
 (check-sat)

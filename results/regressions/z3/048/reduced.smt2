@@ -1,5 +1,4 @@
-(declare-fun a () String)
-(declare-fun b () String)
-(assert (str.< b "a"))
-(assert (str.contains (str.++ a b) (str.++ "a" a)))
+(declare-fun a (Int) Bool)
+(declare-fun b () Int)
+(assert (forall ((c Int)) (! (> (* c 2) b) :pattern ((a c)))))
 (check-sat)

@@ -1,4 +1,5 @@
-(declare-fun a () Real)
-(check-sat)
-(assert (forall ((b Real)) (distinct (- b) a)))
+(declare-fun a (Int) String)
+(declare-fun b () String)
+(declare-fun c () String)
+(assert (str.< (a (seq.last_indexof (str.++ c c) (str.++ b b))) (str.++ b c)))
 (check-sat)

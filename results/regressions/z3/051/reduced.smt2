@@ -1,3 +1,5 @@
-(declare-fun a () String)
-(assert (str.in_re a (re.++ re.allchar (re.range a a))))
+(declare-fun a () RoundingMode)
+(declare-fun b () (Array Int RoundingMode))
+(assert (= a (select b 0)))
+(assert (distinct (store b 1 a) b))
 (check-sat)

@@ -1,3 +1,4 @@
-(declare-fun a () (Seq RegLan))
-(assert (forall ((b (-> Int Int RegLan Int))) (>= (seq.foldli b 0 0 a) 0)))
+(declare-fun a () (Seq RoundingMode))
+(declare-fun b () (Seq RoundingMode))
+(assert (= (seq.indexof a b 0) 0))
 (check-sat)

@@ -1,3 +1,4 @@
 (declare-fun a () (Seq RoundingMode))
-(assert (= (seq.prefixof (seq.unit RTZ) a) false))
+(declare-fun b () (Seq RoundingMode))
+(assert (= 1 (seq.last_indexof b a)))
 (check-sat)

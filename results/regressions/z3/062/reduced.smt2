@@ -1,4 +1,3 @@
-(declare-fun a () Bool)
-(define-fun-rec r0 ((q0 Int)) Bool (ite (= q0 0) false a))
-(assert (not (exists ((b Int)) (r0 (mod (mod 0 0) b)))))
+(declare-fun a () (Array Int String))
+(assert (= (store a 1 "") (store (lambda ((q0 Int)) (str.from_int q0)) 1 "")))
 (check-sat)

@@ -1,5 +1,2 @@
-(declare-fun a () (Seq Int))
-(declare-fun b () (Seq Int))
-(declare-fun c () Int)
-(assert (not (> 1 (seq.indexof a b c))))
+(assert (forall ((a Real)) (= (/ 0.0 0.0 a) (/ a 0.0))))
 (check-sat)

@@ -1,5 +1,4 @@
-(declare-fun a () String)
-(declare-fun b () Int)
-(assert (forall ((c Int)) (> (abs (abs b)) (abs (str.to_int a)))))
-(assert (forall ((c String)) (= (str.to_int a) (abs (str.to_int a)))))
+(declare-fun a () (Array RoundingMode RoundingMode))
+(declare-fun b () (Array RoundingMode RoundingMode))
+(assert (distinct a b))
 (check-sat)

@@ -1,5 +1,4 @@
-(declare-fun a () Int)
-(assert (= (str.from_int a) (str.from_int 788)))
-(push 1)
-(assert (forall ((b Int)) (= (str.len (str.from_int b)) 1)))
+(declare-fun a () Real)
+(declare-fun b () Bool)
+(assert (or (not (< (* a a) (cos a))) b))
 (check-sat)

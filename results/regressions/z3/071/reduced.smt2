@@ -1,4 +1,6 @@
 (declare-fun a () Int)
-(declare-fun b () (Seq Int))
-(assert (not (seq.suffixof (seq.unit (seq.nth (seq.unit 0) a)) b)))
+(declare-fun b () String)
+(declare-fun c () String)
+(declare-fun d () Int)
+(assert (= (str.substr (str.++ b c) d a) (str.substr b 0 1)))
 (check-sat)

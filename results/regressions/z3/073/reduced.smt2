@@ -1,4 +1,4 @@
-(declare-datatypes ((a 0)) (((b (c RegLan)))))
-(declare-fun d () a)
-(assert (not (forall ((e RegLan)) (= d (b e)))))
+(declare-datatypes ((a 0)) (((b (c RegLan)) (d (e RegLan)))))
+(declare-fun f () a)
+(assert (= f (d (c f))))
 (check-sat)

@@ -1,4 +1,2 @@
-(declare-fun a () (-> Int Int Unicode Int))
-(declare-fun b () (Seq Unicode))
-(assert (forall ((c Int)) (= (seq.foldli a 0 c b) 0)))
+(assert (= 0 (default (lambda ((q0 Int)) q0))))
 (check-sat)

@@ -1,4 +1,5 @@
-(declare-fun a () Int)
-(push 1)
-(assert (forall ((b RegLan)) (str.contains (str.from_code a) "a")))
+(declare-fun a ((Array RegLan Int)) (Array RegLan Int))
+(declare-fun b () (Array RegLan Int))
+(declare-fun c () (Array RegLan Int))
+(assert (distinct (a b) (a c)))
 (check-sat)

@@ -1,3 +1,5 @@
-(declare-fun a () (Seq RegLan))
-(assert (forall ((b (Seq RegLan))) (seq.prefixof (seq.++ a a) b)))
-(check-sat)
+(declare-fun a () (Seq (_ BitVec 8)))
+(declare-fun b () (Seq (_ BitVec 8)))
+(declare-fun c () Bool)
+(assert (> (seq.indexof a b 1) 0))
+(check-sat-assuming (c))

@@ -1,5 +1,4 @@
-(declare-fun a () (Seq Int))
-(declare-fun b () (Seq Int))
-(declare-fun c () Int)
-(assert (not (seq.contains a (seq.extract b 1 c))))
+(set-option :produce-proofs true)
+(declare-fun a () String)
+(assert (>= (seq.last_indexof a "a") (- 1)))
 (check-sat)

@@ -1,6 +1,0 @@
-(declare-fun a ((Seq Int)) Int)
-(declare-fun b () Int)
-(declare-fun c () (Seq Int))
-(declare-fun d () Int)
-(assert (forall ((e Int)) (distinct (- (- b e) (a c)) d)))
-(check-sat)

@@ -1,0 +1,3 @@
+(declare-fun a () Real)
+(assert (= 0.0 (cos (acos a))))
+(check-sat)
