@@ -34,6 +34,8 @@ pub(crate) struct Bench {
     screening: Option<Screening>,
     account: Account,
     pub(crate) breakpoints: Option<Breakpoints>,
+    /// Those may look at the counters.
+    has_added_objectives: bool,
 }
 
 impl Bench {
@@ -65,7 +67,14 @@ impl Bench {
         };
         let limits = ConfirmSettings::new(config.confirm.limit, config.limit);
         let session = Session::new(solvers, limits, config.known_patterns(), jobs)?;
-        Ok(Bench { evaluator, session, screening: None, account: Account::default(), breakpoints: None })
+        Ok(Bench {
+            evaluator,
+            session,
+            screening: None,
+            account: Account::default(),
+            breakpoints: None,
+            has_added_objectives: !config.added.objectives.is_empty(),
+        })
     }
 
     /// The general generator for the parts that the run's generator names, with what its solvers accept.
@@ -209,6 +218,7 @@ impl Evaluate for Bench {
             rungs: screening.ladder,
             has_versions: screening.unknown_counts,
             compares_work: screening.compares_work,
+            reads_counters: screening.compares_work && (self.breakpoints.is_none() || self.has_added_objectives),
             account: &self.account,
             breakpoints: self.breakpoints.as_ref(),
             observe: &self.evaluator.observe,

@@ -20,7 +20,6 @@ mod similarity;
 mod triviality;
 mod schedule;
 mod exploration;
-mod shares;
 mod state;
 pub(crate) mod statistics;
 mod cell;

@@ -190,13 +190,6 @@ impl RunConfig {
         })
     }
 
-    /// Takes `work` for a run that [prefers it](RunOptions::prefers_work), where it can be used or `diverse` cannot.
-    pub(crate) fn take_work(&mut self, solvers_count_work: bool) {
-        if solvers_count_work || !self.added.objectives.is_empty() {
-            self.variant = Variant::Work;
-        }
-    }
-
     /// Refuses options of a new run that do not fit together.
     pub(crate) fn check_new(&self) -> anyhow::Result<()> {
         let RunConfig { variant, generator, .. } = self;
@@ -223,7 +216,7 @@ impl RunConfig {
         ensure!(generator != parts::SEEDS || self.seeds.is_some(), "--generator seeds needs --seeds");
         ensure!(
             self.added.objectives.is_empty() || variant.breeds_by_objectives(),
-            "this variant or generator does not breed by objectives, so it cannot take further ones: use the default of both"
+            "this variant does not breed by objectives, so it cannot take further ones: use the default"
         );
         ensure!(
             self.added == Added::default() || !variant.is_stringfuzz(),
@@ -255,14 +248,14 @@ impl RunConfig {
         self.resolved.as_ref().map_or(Dialect::SmtLib26, |resolved| resolved.target_dialect)
     }
 
-    /// Whether all scripts come from sources that share the budget.
+    /// Whether fresh scripts come from sources that share the budget.
     pub(crate) fn is_scheduled(&self) -> bool {
         self.screening.is_some_and(|it| it.scheduled)
     }
 
     /// Whether it measures block coverage, if the target allows that.
     pub(crate) fn wants_blocks(&self) -> bool {
-        self.variant.needs_ladder() && parts::is_scheduled(&self.generator)
+        self.variant.is_work() || (self.variant == Variant::Fresh && parts::is_scheduled(&self.generator))
     }
 
     /// The calibrated limits of the ladder, if the run has one.

@@ -19,7 +19,7 @@ use crate::defects::oracle::caveats::is_beyond_judgement;
 use crate::defects::oracle::prover::Question;
 use crate::defects::oracle::references::References;
 use crate::defects::oracle::suspicion::Suspicion;
-use crate::solvers::evaluate::behaviour::{Behaviour, is_trivial, work_of};
+use crate::solvers::evaluate::behaviour::Behaviour;
 use crate::solvers::evaluate::individual::{Individual, Observation, Screened, Timed};
 use crate::solvers::evaluate::runtime::is_valid;
 use crate::solvers::evaluate::{EvaluateError, Observe, Observed};
@@ -33,9 +33,11 @@ const SAMPLED_ONE_IN: u128 = 16;
 const WASTE_ONE_IN: u64 = 8;
 /// A script of at most so many tokens is nearly reduced, so its references have twice the short limit.
 const SMALL_TOKENS: u64 = 16;
-/// What a breakpoint may cost with the copy of its page, and the share of a slow run's time that its breakpoints may have.
+/// From so many of the target's own units on, its work is compared with the reference's.
+const LEAST_WORK: u64 = 8000;
+/// What a breakpoint may cost with the copy of its page, and a share of a run's time that decides nothing.
 const BREAKPOINT_SECONDS: f64 = 40e-6;
-const BREAKPOINT_SHARE: f64 = 0.1;
+const NEGLIGIBLE: f64 = 0.1;
 
 /// Evaluates scripts by the ladder.
 #[derive(Clone, Copy, Debug)]
@@ -45,11 +47,12 @@ pub(crate) struct Ladder<'a> {
     /// The form of the references that screens.
     pub(crate) references: &'a References,
     pub(crate) rungs: Rungs,
-    /// Whether the reference is another version of the target. It is then asked where the target gives up, and their counts
-    /// of work are in the same units, so smaller ones can be compared.
+    /// Whether the reference is another version of the target. It is then asked where the target gives up.
     pub(crate) has_versions: bool,
-    /// Whether the search needs the counters of both solvers, also of a script that the target answers quickly.
+    /// Whether the search needs the work of both solvers, also on a script that the target answers.
     pub(crate) compares_work: bool,
+    /// Whether the solvers are asked for all their counters too. That takes cvc5 longer than most scripts do.
+    pub(crate) reads_counters: bool,
     pub(crate) account: &'a Account,
     /// Those of the target, if the search has block coverage.
     pub(crate) breakpoints: Option<&'a Breakpoints>,
@@ -80,17 +83,17 @@ impl Ladder<'_> {
         let referred = OnceCell::new();
         let goes_on = || {
             let refer = || self.refer(individual, interrupt);
-            !is_known && referred.get_or_init(refer).as_ref().is_ok_and(|(_, timed, _)| timed.answer.is_solved())
+            !is_known && is_answered(Some(referred.get_or_init(refer)))
         };
         let pause = Pause { after_seconds: first.as_secs_f64(), goes_on: &goes_on };
         let within = |most_work, breakpoints| {
             let step =
-                target::Step { limit: last, most_work, pause: Some(pause), counts: self.compares_work, breakpoints };
+                target::Step { limit: last, most_work, pause: Some(pause), counts: self.reads_counters, breakpoints };
             target::run(self.target, &individual.script, step, interrupt)
         };
         let (mut run, mut of_earlier_run) = (within(last_work, self.breakpoints)?, 0.0);
-        let blocks = std::mem::take(&mut run.blocks);
-        if self.breakpoints.is_some() && may_be_disturbed(&run.timed, blocks.len(), first) {
+        let blocks = run.blocks.clone();
+        if self.breakpoints.is_some() && may_be_disturbed(&run, is_answered(referred.get()), first) {
             (of_earlier_run, run) = (run.timed.cpu_seconds, within(last_work, None)?);
         }
         // Some loops count work so fast that its limit says nothing about time: the target may even be the quicker one.
@@ -153,27 +156,30 @@ impl Ladder<'_> {
         referred: &mut Option<Result<Referred, EvaluateError>>,
         interrupt: &Interrupt,
     ) -> Result<(Behaviour, f64), EvaluateError> {
-        let work = work_of(&run.counters, run.timed.cpu_seconds);
+        // A script with less work is seldom the parent of a slow one, and the reference's run would double its cost.
+        let takes_long = run.timed.cpu_seconds >= self.rungs.first.as_secs_f64() / 2.0;
+        let is_costly = run.counted_work().map_or(takes_long, |work| work >= LEAST_WORK);
         let is_worth = match referred {
+            _ if run.counted_work().is_none() && share_of_breakpoints(run) > NEGLIGIBLE => false,
             // A quick script has been referred only because of breakpoints.
             Some(referred) if run.timed.cpu_seconds >= self.rungs.first.as_secs_f64() => {
                 matches!(referred, Ok((0, timed, _)) if timed.answer.is_solved() && timed.cpu_seconds < run.timed.cpu_seconds * 0.7)
             }
-            _ => run.timed.answer.is_solved() && !is_trivial(work, self.has_versions),
+            _ => run.timed.answer.is_solved() && is_costly,
         };
         let Some(reference) = self.references.first().filter(|_| is_worth) else {
             return Ok((Behaviour::new(None, &run.counters), 0.0));
         };
         // A reference that needs much longer than the target shows no difference worth following.
         let limit = Duration::from_secs_f64(1.5 * run.timed.cpu_seconds).max(self.rungs.first / 2);
-        let TargetRun { timed, counters, .. } = target::run(
+        let other = target::run(
             reference,
             &individual.script,
-            target::Step { limit, counts: true, ..target::Step::default() },
+            target::Step { limit, counts: self.reads_counters, ..target::Step::default() },
             interrupt,
         )?;
-        let (both, seconds) =
-            (timed.answer.is_solved().then(|| [work, work_of(&counters, timed.cpu_seconds)]), timed.cpu_seconds);
+        let both = other.timed.answer.is_solved().then(|| [run.work_or_time(), other.work_or_time()]);
+        let (seconds, timed) = (other.timed.cpu_seconds, other.timed);
         if timed.answer.is_solved() || matches!(timed.answer, Answer::Crash(_) | Answer::InvalidModel(_)) {
             referred.get_or_insert(Ok((0, timed, 0.0)));
         }
@@ -199,10 +205,22 @@ impl Ladder<'_> {
     }
 }
 
-/// Whether a run may have crashed, or passed the `first` limit, only because it hit so many breakpoints.
-fn may_be_disturbed(run: &Timed, hits: usize, first: Duration) -> bool {
-    let is_slowed = hits as f64 * BREAKPOINT_SECONDS > BREAKPOINT_SHARE * run.cpu_seconds;
-    matches!(run.answer, Answer::Crash(_)) || (is_slowed && run.cpu_seconds >= first.as_secs_f64())
+fn is_answered(referred: Option<&Result<Referred, EvaluateError>>) -> bool {
+    matches!(referred, Some(Ok((_, timed, _))) if timed.answer.is_solved())
+}
+
+/// The most that its breakpoints may have taken of a run's time.
+fn share_of_breakpoints(run: &TargetRun) -> f64 {
+    run.blocks.len() as f64 * BREAKPOINT_SECONDS / run.timed.cpu_seconds
+}
+
+/// Whether a run may have crashed, become a candidate, or passed the `first` limit only because of its breakpoints.
+fn may_be_disturbed(run: &TargetRun, reference_answers: bool, first: Duration) -> bool {
+    match run.timed.answer {
+        Answer::Crash(_) => true,
+        Answer::Timeout if reference_answers => share_of_breakpoints(run) > NEGLIGIBLE,
+        _ => run.timed.cpu_seconds >= first.as_secs_f64() && share_of_breakpoints(run) > 0.5,
+    }
 }
 
 fn failure(error: OracleError) -> EvaluateError {

@@ -25,7 +25,7 @@ fn counts(folder: &Folder, run: &str, column: &str) -> Vec<u64> {
 #[test]
 fn a_run_says_what_it_has_reached_and_resumes_and_replays_exactly() {
     let folder = Folder::new("", &["z3@5.5.0", "z3@5.4.2"]);
-    let search = format!("fuzz --variant work --generator qf-lia --pop 12 {Z3} {ONLY_SEARCH}");
+    let search = format!("fuzz --generator qf-lia --pop 12 {Z3} {ONLY_SEARCH}");
     let said = folder.run(&format!("{search} --generations 3 --out run"));
     has(&said, &["reached in z3: ", "changed functions, see"]);
     folder.run("fuzz --resume run --generations 7");
@@ -60,7 +60,7 @@ fn breakpoints_make_no_script_slow_and_find_the_library_of_a_launcher() {
     let script = "(set-logic ALL)(declare-const a String)(assert (= (str.len (str.++ a a)) 4))(check-sat)";
     let folder = Folder::new(script, &["cvc5@1.4.2", "z3@5.5.0"]);
     let solvers = "--target cvc5@1.4.2 --reference z3@5.5.0";
-    let search = format!("fuzz --variant work --generator seeds --seeds a.smt2 {solvers} {ONLY_SEARCH}");
+    let search = format!("fuzz --generator seeds --seeds a.smt2 {solvers} {ONLY_SEARCH}");
     let said = folder.run(&format!("{search} --evaluations 1 --out run"));
     has(&said, &["reached in libcvc5", "corpus of 1 script"]);
     assert!(counts(&folder, "run", "blocks")[0] > 5000 && !folder.path("run/changed.csv").exists());
@@ -83,7 +83,7 @@ fn a_stripped_build_differs_from_the_release_in_its_one_changed_function() {
     let build =
         Command::new("sh").args(["-c", "strip -o mine patched && chmod +x mine"]).current_dir(folder.path("")).status();
     assert!(build.expect("binutils").success());
-    let search = "fuzz --variant work --generator seeds --seeds a.smt2 --target ./mine --reference z3@5.5.0";
+    let search = "fuzz --generator seeds --seeds a.smt2 --target ./mine --reference z3@5.5.0";
     has(&folder.run(&format!("{search} {ONLY_SEARCH} --evaluations 1 --out run")), &["1 of 1 changed function"]);
     assert_eq!(folder.read("run/changed.csv"), format!("function,address,reached\n,{address:#x},false\n"));
     assert!(counts(&folder, "run", "functions")[0] > 500);
@@ -92,11 +92,25 @@ fn a_stripped_build_differs_from_the_release_in_its_one_changed_function() {
 #[test]
 fn without_a_fork_server_one_line_says_so_and_the_search_goes_on() {
     let folder = Folder::new("(declare-const a Int)(assert (> (* a a) 4))(check-sat)", &["z3@5.5.0", "z3@5.4.2"]);
-    let search = format!("fuzz --executor process --variant work --generator seeds --seeds a.smt2 --pop 4 {Z3}");
+    let search = format!("fuzz --executor process --generator seeds --seeds a.smt2 --pop 4 {Z3}");
     let said = folder.run(&format!("{search} {ONLY_SEARCH} --generations 1 --out run"));
     assert_eq!(said.matches("z3@5.5.0 gets no block coverage: it has no fork server").count(), 1, "{said}");
     assert!(rows(&folder, "run/evaluations.csv").len() > 2 && !folder.path("run/blocks.csv").exists());
     folder.run("fuzz --resume run --generations 2");
+    folder.run("report run");
+    has(&folder.read("run/report/plots/pareto-space.svg"), &["work ratio", "counters reached"]);
+}
+
+#[test]
+fn each_seed_runs_once_although_a_generation_cannot_hold_all() {
+    let folder = Folder::new("", &["z3@5.5.0", "z3@5.4.2"]);
+    for number in 0..20 {
+        let script = format!("(declare-const a String)(assert (> (str.len a) {number}))(check-sat)");
+        folder.write(&format!("seeds/{number}.smt2"), script);
+    }
+    folder.run(&format!("fuzz --seeds seeds --pop 1 {Z3} {ONLY_SEARCH} --generations 1 --out run"));
+    folder.run("fuzz --resume run --generations 4");
+    assert_eq!(rows(&folder, "run/evaluations.csv").iter().filter(|row| !row["seed_file"].is_empty()).count(), 20);
 }
 
 #[test]

@@ -9,8 +9,7 @@ fn the_search_by_work_uses_every_source_and_can_be_resumed_replayed_and_drawn() 
     let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
     folder.run(&format!("fuzz --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --generations 2 --out run"));
     assert_eq!(folder.json("fuzz --resume run --generations 8 --no-triage --no-hunt")["variant"], "work");
-    let wanted =
-        ["target_work,work_ratio,counters", ",crossover", ",mixed,", ",storm,", ",small,", ",extended,", ",extend-lea"];
+    let wanted = ["target_work,work_ratio,counters", ",crossover", ",mixed,", ",small,", ",extended,", ",extend-lea"];
     let mut rows = folder.read("run/evaluations.csv");
     // Times decide which scripts become parents, so a rare source may need more generations.
     for generations in [16, 32, 64] {
@@ -25,7 +24,7 @@ fn the_search_by_work_uses_every_source_and_can_be_resumed_replayed_and_drawn() 
     folder.ends(2, "fuzz --resume run --variant fresh");
     has(&folder.run("fuzz --resume run --variant diverse --no-triage --no-hunt"), &["variant work and keeps it"]);
     folder.run("report run --out page");
-    has(&folder.read("page/plots/pareto-space.svg"), &["work ratio", "counters reached"]);
+    has(&folder.read("page/plots/pareto-space.svg"), &["work ratio", "coverage reward"]);
 }
 
 #[test]
@@ -39,8 +38,8 @@ fn options_that_steered_the_released_search_keep_it() {
         ("--config 0/config.toml --no-ladder", "diverse"),
         ("--config fresh.toml", "fresh"),
         ("--config fresh.toml --variant diverse", "diverse"),
-        ("--mutators typefuzz", "diverse"),
-        ("--seeds 0/population", "diverse"),
+        ("--mutation 0.5", "diverse"),
+        ("--seeds 0/population --mutators typefuzz", "work"),
     ];
     for (out, (options, variant)) in cases.into_iter().enumerate() {
         assert_eq!(folder.json(&format!("{fuzz} {options} --out {out}"))["variant"], variant, "{options}");

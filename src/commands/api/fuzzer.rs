@@ -196,7 +196,6 @@ impl Fuzzer {
         let afterwards = Afterwards { triages: true, hunts: true, jobs: self.jobs, profiles };
         let asked = Asked {
             options,
-            prefers_work: false,
             extensions: self.extensions.clone(),
             known: &self.known,
             profiles,

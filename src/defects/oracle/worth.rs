@@ -42,17 +42,22 @@ pub(crate) fn model_in(output: &str) -> &str {
 
 /// What a printed model of `script` is worth.
 pub(crate) fn verdict(printed: &str, script: &Script, dialect: Dialect) -> ModelVerdict {
+    verdict_within(printed, script, dialect, Limits::default())
+}
+
+/// The same with these limits on the work for each assertion.
+pub(crate) fn verdict_within(printed: &str, script: &Script, dialect: Dialect, limits: Limits) -> ModelVerdict {
     let text = if printed.is_empty() { "()" } else { printed };
     let given = match model::read(text, "model", script, dialect) {
         Ok(given) => given,
         Err(error) => return ModelVerdict::Unreadable(error.to_string()),
     };
-    match worth(script, &given, Limits::default()) {
+    match worth(script, &given, limits) {
         // What a model leaves out may be anything: if one choice satisfies the script, the model does.
         ModelVerdict::Open(reason) => {
             let mut whole = given.clone();
             whole.complete(script);
-            match worth(script, &whole, Limits::default()) {
+            match worth(script, &whole, limits) {
                 ModelVerdict::Satisfies => ModelVerdict::Satisfies,
                 _ => ModelVerdict::Open(reason),
             }

@@ -76,7 +76,7 @@ impl CauseReport {
         }
         if let Some(culprit) = &self.culprit {
             let _ = write!(cause, "\n\nBisection: {}.", plain(&culprit.to_string()));
-        } else if let Some(Onset { good, bad, also_bad }) = &self.onset {
+        } else if let Some(Onset { good, bad, also_bad, .. }) = &self.onset {
             let [good, bad] = [good, bad].map(|version| plain(version.as_str()));
             let _ = write!(cause, "\n\nIn short runs, version {good} answers the script and {bad} does not.");
             if !also_bad.is_empty() {
@@ -127,7 +127,9 @@ impl fmt::Display for Certainty {
 pub(crate) struct Onset {
     pub(crate) good: Version,
     pub(crate) bad: Version,
-    /// The versions before `good` in which it fails too.
+    /// The versions before `good` that answer it, and those in which it fails. One that refuses it is in neither.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) also_good: Vec<Version>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) also_bad: Vec<Version>,
 }
@@ -135,7 +137,8 @@ pub(crate) struct Onset {
 impl Onset {
     /// Whether the same releases may cure both scripts.
     pub(crate) fn agrees_with(&self, other: &Onset) -> bool {
-        self.good < other.bad && other.good < self.bad && self.also_bad == other.also_bad
+        let is_cured_alone = |one: &Onset, other: &Onset| one.also_good.iter().any(|it| other.also_bad.contains(it));
+        self.good < other.bad && other.good < self.bad && !is_cured_alone(self, other) && !is_cured_alone(other, self)
     }
 }
 

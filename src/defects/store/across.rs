@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use super::signature::Signature;
-use crate::defects::reports::{CauseReport, Onset};
+use crate::defects::reports::CauseReport;
 
 /// What is compared of a defect.
 #[derive(Debug)]
@@ -19,8 +19,7 @@ impl From<&CauseReport> for Signature {
             operators: cause.operators.clone(),
             needs: cause.needs.clone(),
             known_limit: cause.known_limit,
-            // Each run had its own releases set up.
-            onset: cause.onset.clone().map(|onset| Onset { also_bad: Vec::new(), ..onset }),
+            onset: cause.onset.clone(),
             theory: cause.theory.clone(),
             ..Signature::default()
         }

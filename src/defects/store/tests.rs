@@ -152,17 +152,17 @@ fn between_releases_only_the_same_cure_joins_scripts() {
 #[test]
 fn scripts_that_turn_slow_at_different_releases_have_different_causes() {
     let mut store = empty(Path::new(""));
-    for (atom, good, bad, also_bad) in [
-        (AT, "4.9", "4.10", None),
-        ("(distinct (str.at a n) a)", "4.10", "5.0", None),
-        (BOTH, "4.12", "4.13", None),
-        ("(str.prefixof (str.at a n) a)", "4.12", "4.13", Some("4.8")),
+    for (atom, good, bad, earlier) in [
+        (AT, "4.9", "4.10", [None, None]),
+        ("(distinct (str.at a n) a)", "4.10", "5.0", [Some("4.8"), None]),
+        (BOTH, "4.12", "4.13", [None, None]),
+        ("(str.prefixof (str.at a n) a)", "4.12", "4.13", [None, Some("4.8")]),
     ] {
         witness(&mut store, atom, |it| {
             let [good, bad] = [good, bad].map(|version| version.parse().expect("a version"));
-            let also_bad = also_bad.iter().map(|version| version.parse().expect("a version")).collect();
+            let [also_good, also_bad] = earlier.map(|it| it.iter().map(|it| it.parse().expect("a version")).collect());
             let signature = it.form.signature.as_mut().expect("one");
-            (signature.across_releases, signature.onset) = (true, Some(Onset { good, bad, also_bad }));
+            (signature.across_releases, signature.onset) = (true, Some(Onset { good, bad, also_good, also_bad }));
         });
     }
     assert_eq!(groups(&store), [vec![0], vec![1, 2], vec![3]]);

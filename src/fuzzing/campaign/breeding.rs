@@ -24,7 +24,7 @@ pub(crate) fn generation(setup: &Setup<'_>, preset: &Preset<'_>, state: &State) 
         fill(&mut next, preset, |_| true);
     }
     let bred = individuals(&mut next);
-    if !bred.is_empty() || !preset.adapts {
+    if !bred.is_empty() || !setup.config.variant.is_work() || state.schedule.is_some() {
         return bred;
     }
     // The few scripts of a tiny population may all be known ones, and that does not mean that nothing new can be bred.
@@ -45,8 +45,10 @@ pub(super) fn immigrants_of(
 }
 
 fn fill(generation: &mut Generation<'_>, preset: &Preset<'_>, is_asked: impl Fn(&dyn ScriptSource) -> bool) {
-    let state = generation.state;
-    for (&(source, _), slots) in preset.sources.iter().zip(state.shares.slots()) {
+    let mut first = 0_u32;
+    for &(source, count) in &preset.sources {
+        let slots = first..first.saturating_add(count);
+        first = slots.end;
         if is_asked(source) {
             source.fill(generation, slots);
         }
@@ -94,7 +96,7 @@ fn remove_what_is_known(generation: &mut Generation<'_>) {
     for mut each in std::mem::take(&mut generation.bred) {
         // Outside of strings a theory has few operators, and without one of them it is another theory.
         let stays = state.schedule.is_some() && each.operator != STRINGS;
-        if !stays && let Some(script) = state.knowledge.without(setup, number, each.slot, &each.script) {
+        if !stays && let Some(script) = state.knowledge.without(setup, number, &each) {
             each.fingerprint = canonical_hash(&script);
             each.script = script;
             if state.schedule.is_none() {

@@ -7,6 +7,7 @@ use crate::fuzzing::record::format::{BlocksRow, ChangedRow, EvaluationRow};
 use crate::fuzzing::search::corpus::Corpus;
 use crate::fuzzing::search::reach::{CodeMap, Reach};
 use crate::solvers::evaluate::individual::Individual;
+use crate::solvers::evaluate::runtime::is_solved_as_recorded;
 use crate::solvers::solver::process::RARE;
 use crate::support::random::FuzzRng;
 
@@ -36,13 +37,18 @@ impl Exploration {
     /// Takes in an evaluation that has reached these blocks. Evaluations must come in the order of their numbers.
     pub(super) fn note(&mut self, row: &EvaluationRow, blocks: &[u32], setup: &Setup<'_>) {
         let Some(code) = setup.code else { return };
-        self.reach.merge(blocks, code);
+        // A script that ran beside others may have hit breakpoints that were about to go.
+        let rare: Vec<u32> = blocks.iter().copied().filter(|&block| self.reach.is_rare(block)).collect();
+        self.reach.merge(&rare, code);
         if let Some(parent) = row.parents.split(' ').next().and_then(|id| id.parse().ok()) {
             self.corpus.charge(parent, cost(row, setup.config.limit));
         }
         // The offspring of a slow script would show the same defect again.
-        if ["sat", "unsat", "unknown"].contains(&row.target_result.as_str()) && !is_candidate(row) {
-            self.corpus.offer(row.id, row.complexity, blocks, |block| code.weight(block));
+        if (is_solved_as_recorded(&row.target_result) || row.target_result == "unknown") && !is_candidate(row) {
+            self.corpus.offer(row.id, row.complexity, cost(row, setup.config.limit), &rare, |block| code.weight(block));
+        }
+        for &block in rare.iter().filter(|&&block| !self.reach.is_rare(block)) {
+            self.corpus.note_common(block, code.weight(block));
         }
         let [blocks, functions, changed] = self.reach.counts();
         self.history.pop_if(|last| last.generation == row.generation);

@@ -3,11 +3,13 @@
 use std::collections::BTreeSet;
 
 use super::setup::Setup;
+use super::sources::Bred;
 use crate::defects::known::{self, Numbers, Pattern, PatternError, neutralised};
 use crate::defects::store::{Operators, Signature, without_cause};
 use crate::fuzzing::record::Lesson;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::individual::Origin;
 use crate::support::random::{chance, rng_for};
 
 /// How likely a known pattern is taken out of a new script: some are left, for defects that need it beside something else.
@@ -82,7 +84,8 @@ impl Knowledge {
     }
 
     /// A new script as it is bred: without what is known, nearly always; `None` if it stays as it is.
-    pub(super) fn without(&self, setup: &Setup<'_>, generation: u32, slot: u32, script: &Script) -> Option<Script> {
+    pub(super) fn without(&self, setup: &Setup<'_>, generation: u32, bred: &Bred) -> Option<Script> {
+        let Bred { slot, ref script, ref origin, .. } = *bred;
         let mut rng = rng_for(setup.config.seed ^ STREAM, generation, slot);
         if !chance(&mut rng, TAKEN_OUT) {
             return None;
@@ -90,7 +93,7 @@ impl Knowledge {
         let numbers = if chance(&mut rng, RESEMBLANCES) { Numbers::Any } else { Numbers::Same };
         let without = neutralised(script, &self.patterns, numbers).map(|(without, _)| without);
         // The user's seeds are run with all their operators.
-        let avoided = if generation == 0 { &[] } else { &self.avoided[..] };
+        let avoided = if generation == 0 || matches!(origin, Origin::Seed(_)) { &[] } else { &self.avoided[..] };
         let without = without_cause(without.as_ref().unwrap_or(script), avoided).or(without)?;
         setup.fragment.admits(&without).is_ok().then_some(without)
     }

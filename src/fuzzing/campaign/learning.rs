@@ -58,7 +58,6 @@ impl Campaign<'_> {
     pub(super) fn learn_from_store(&mut self) -> Result<(), CampaignError> {
         let store = &self.store;
         self.state.knowledge.avoided = store.avoided();
-        self.state.shares.credit(store.first_individuals());
         if let Some(schedule) = &mut self.state.schedule {
             schedule.credit(store.first_individuals());
             self.state.knowledge.met = store.met();

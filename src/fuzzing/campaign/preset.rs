@@ -1,19 +1,15 @@
 //! The variants of the search. Each is a preset of script sources, feedbacks and a scheduler.
 
 use super::feedback::{COVERAGE, Feedback, RUNTIME_DIFFERENCE, SIMPLICITY, TARGET_TIME, WORK_DIFFERENCE};
-use super::mutators::MIXED;
 use super::scheduler::{Crowded, Elites, Lineages, Nsga2, Scheduler, Slowest};
 use super::setup::Setup;
-use super::shares::Shares;
 use super::sources::{
-    Children, Extended, Fresh, Immigrants, Mutants, Offspring, Probes, ScriptSource, Seeds, Smallest, Storm,
-    Stringbreak, Theories,
+    Children, Extended, Fresh, Immigrants, Offspring, Probes, ScriptSource, Seeds, Smallest, Stringbreak, Theories,
 };
 use super::state::State;
 use crate::defects::store::MOST_PROBES;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::search::Variant;
-use crate::smt::operator::local::LOCAL;
 
 /// An added generator or mutator gets a slot for so many members of the population.
 const MEMBERS_PER_ADDED_SLOT: u32 = 4;
@@ -25,11 +21,11 @@ const FEW_PROBES: Probes = Probes { share: 0.05 };
 const LINEAGES: Lineages =
     Lineages { survival: Nsga2(Crowded::Coverage), needs_difference: true, per_complexity: true };
 
+type Sources<'a> = Vec<(&'a dyn ScriptSource, u32)>;
+
 pub(crate) struct Preset<'a> {
     /// Each with its slots in a generation.
-    pub(super) sources: Vec<(&'a dyn ScriptSource, u32)>,
-    /// Whether a source's slots follow the new causes that it has yielded.
-    pub(super) adapts: bool,
+    pub(super) sources: Sources<'a>,
     feedbacks: Vec<Feedback>,
     pub(super) scheduler: &'static dyn Scheduler,
     /// The fresh scripts that a search without a population begins with.
@@ -40,9 +36,10 @@ impl<'a> Preset<'a> {
     pub(super) fn of(setup: &Setup<'a>) -> Self {
         let Setup { config, extensions, .. } = *setup;
         let mut preset = of_variant(config);
-        if config.is_scheduled() {
-            preset.sources = scheduled_sources(setup);
-            preset.adapts = false;
+        if config.wants_blocks() {
+            preset.sources = evolving_sources(config);
+        } else if config.is_scheduled() {
+            preset.sources = diverse_sources(setup);
         }
         let slots = config.population.div_ceil(MEMBERS_PER_ADDED_SLOT);
         preset.sources.extend(extensions.generators.iter().map(|it| (it as &dyn ScriptSource, slots)));
@@ -52,27 +49,35 @@ impl<'a> Preset<'a> {
 
     /// The state before generation 0.
     pub(super) fn first_state(&self, setup: &Setup<'_>) -> State {
-        let shares = self.sources.iter().map(|&(source, slots)| (slots, self.adapts && !source.is_enumerated()));
-        State::new(setup, self.feedbacks.clone(), Shares::new(shares))
+        State::new(setup, self.feedbacks.clone())
     }
 }
 
-/// The sources of a run whose generator is the general one, or the user's seeds.
-fn scheduled_sources<'a>(setup: &Setup<'_>) -> Vec<(&'a dyn ScriptSource, u32)> {
-    let RunConfig { variant, population: size, .. } = *setup.config;
-    let probes = (variant != Variant::WorkNoProbes).then_some((&FEW_PROBES as &dyn ScriptSource, MOST_PROBES));
-    let mut sources: Vec<(&dyn ScriptSource, u32)> = vec![(&Theories, size)];
-    if setup.config.wants_blocks() {
-        let has_corpus = variant.is_work() && variant != Variant::WorkNoCoverage;
-        sources = vec![
-            (&Seeds, size.saturating_mul(SEEDS_PER_MEMBER)),
-            (&Theories, size.div_ceil(2)),
-            (if has_corpus { &Offspring::Corpus } else { &Offspring::Random }, size),
-            (if variant.is_work() { &Offspring::Population } else { &Offspring::Random }, size.div_ceil(4)),
-        ];
+/// The sources of `work`, of `work` without a part, and of its control.
+fn evolving_sources<'a>(config: &RunConfig) -> Sources<'a> {
+    let RunConfig { variant, population: size, .. } = *config;
+    let has_corpus = variant.is_work() && variant != Variant::WorkNoCoverage;
+    let mut sources: Sources<'a> = vec![
+        (&Seeds, size.saturating_mul(SEEDS_PER_MEMBER)),
+        (&FEW_PROBES, MOST_PROBES),
+        (if config.is_scheduled() { &Theories } else { &Immigrants }, size.div_ceil(2)),
+        (if has_corpus { &Offspring::Corpus } else { &Offspring::Random }, size),
+        (if variant.is_work() { &Offspring::Population } else { &Offspring::Random }, size.div_ceil(4)),
+    ];
+    if variant == Variant::WorkNoProbes {
+        sources.retain(|(source, _)| source.probing_share().is_none());
     }
-    sources.extend(probes);
+    if !config.is_scheduled() {
+        sources.extend([(&Extended as &dyn ScriptSource, size.div_ceil(2)), (&Smallest, small_slots(config))]);
+    }
     sources
+}
+
+/// Those of `diverse` if its generator is the general one, or the user's seeds.
+fn diverse_sources<'a>(setup: &Setup<'_>) -> Sources<'a> {
+    let size = setup.config.population;
+    let of_seeds = if setup.seeds.is_empty() { 0 } else { size };
+    vec![(&Seeds, of_seeds), (&Theories, size), (&Offspring::Random, of_seeds), (&FEW_PROBES, MOST_PROBES)]
 }
 
 fn of_variant<'a>(config: &RunConfig) -> Preset<'a> {
@@ -87,7 +92,7 @@ fn of_variant<'a>(config: &RunConfig) -> Preset<'a> {
         Variant::Random => Preset { sources: vec![(&Fresh, size)], ..paper(config) },
         Variant::Swarm => Preset { sources: children_and_fresh(size, 0.25), ..paper(config) },
         Variant::Diverse => diverse(config),
-        Variant::Work => work(config),
+        Variant::Work | Variant::WorkNoProbes => work(config),
         Variant::WorkNoDifference => Preset {
             feedbacks: vec![COVERAGE, SIMPLICITY],
             scheduler: &Lineages { needs_difference: false, ..LINEAGES },
@@ -102,11 +107,6 @@ fn of_variant<'a>(config: &RunConfig) -> Preset<'a> {
         Variant::WorkNoCrowding => {
             Preset { scheduler: &Lineages { survival: Nsga2(Crowded::Never), ..LINEAGES }, ..work(config) }
         }
-        Variant::WorkNoProbes => {
-            let mut preset = work(config);
-            preset.sources.retain(|(source, _)| source.probing_share().is_none());
-            preset
-        }
         Variant::Fresh => only(&Fresh, size),
         Variant::Smallest => only(&Smallest, size),
     }
@@ -115,7 +115,6 @@ fn of_variant<'a>(config: &RunConfig) -> Preset<'a> {
 fn paper<'a>(config: &RunConfig) -> Preset<'a> {
     Preset {
         sources: vec![(&Children, config.population)],
-        adapts: false,
         feedbacks: vec![RUNTIME_DIFFERENCE, COVERAGE, SIMPLICITY],
         scheduler: if config.crowds_by_traces() { &Nsga2(Crowded::Traces) } else { &Nsga2(Crowded::Distance) },
         beginners: config.population,
@@ -123,11 +122,11 @@ fn paper<'a>(config: &RunConfig) -> Preset<'a> {
 }
 
 fn stringfuzz<'a>(size: u32, time: Feedback) -> Preset<'a> {
-    let sources: Vec<(&dyn ScriptSource, u32)> = vec![(&Stringbreak, size)];
-    Preset { sources, adapts: false, feedbacks: vec![time], scheduler: &Slowest, beginners: 1 }
+    let sources: Sources<'a> = vec![(&Stringbreak, size)];
+    Preset { sources, feedbacks: vec![time], scheduler: &Slowest, beginners: 1 }
 }
 
-fn children_and_fresh<'a>(size: u32, fresh_share: f64) -> Vec<(&'a dyn ScriptSource, u32)> {
+fn children_and_fresh<'a>(size: u32, fresh_share: f64) -> Sources<'a> {
     let fresh = (f64::from(size) * fresh_share) as u32;
     vec![(&Children, size - fresh), (&Fresh, fresh)]
 }
@@ -143,30 +142,13 @@ fn diverse<'a>(config: &RunConfig) -> Preset<'a> {
 }
 
 fn work<'a>(config: &RunConfig) -> Preset<'a> {
-    let part = |share: f64| (f64::from(config.population) * share).ceil() as u32;
-    Preset {
-        sources: vec![
-            (&FEW_PROBES, MOST_PROBES),
-            (&Mutants(&LOCAL), part(0.45)),
-            (&Mutants(&MIXED), part(0.075)),
-            (&Children, part(0.05).max(2)),
-            (&Storm, part(0.025)),
-            (&Immigrants, part(0.5)),
-            (&Extended, part(0.5)),
-            (&Smallest, small_slots(config)),
-        ],
-        adapts: true,
-        feedbacks: vec![WORK_DIFFERENCE, COVERAGE, SIMPLICITY],
-        scheduler: &LINEAGES,
-        beginners: config.population,
-    }
+    Preset { feedbacks: vec![WORK_DIFFERENCE, COVERAGE, SIMPLICITY], scheduler: &LINEAGES, ..paper(config) }
 }
 
 /// A control without feedback to its source: the scheduler only chooses the result set.
 fn only(source: &dyn ScriptSource, size: u32) -> Preset<'_> {
     Preset {
         sources: vec![(source, size)],
-        adapts: false,
         feedbacks: vec![RUNTIME_DIFFERENCE, SIMPLICITY],
         scheduler: &Nsga2(Crowded::Distance),
         beginners: size,

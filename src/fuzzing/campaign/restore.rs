@@ -160,17 +160,17 @@ fn known(individual: Arc<Individual>, setup: &Setup<'_>, recorder: &mut Recorder
     Ok(Known::new(evaluated, trace_lines, Behaviour::default()))
 }
 
-/// The state with what follows from the recorded generations: schedule, shares, blocks and corpus.
+/// The state with what follows from the recorded generations: schedule, seeds, blocks and corpus.
 fn with_evaluations(mut state: State, setup: &Setup<'_>, recorder: &Recorder) -> Result<State, CampaignError> {
     let next = state.next_generation();
-    if state.schedule.is_none() && !state.shares.adapts() {
+    if state.schedule.is_none() && !setup.config.wants_blocks() {
         return Ok(state);
     }
     // The generation of each script that was ever in the corpus.
     let mut births = Vec::new();
     for row in each_row::<EvaluationRow>(&recorder.directory().path(names::EVALUATIONS))? {
         let Some(row) = Some(row?).filter(|row| row.generation < next) else { continue };
-        state.note_row(&row);
+        state.note_row(&row, setup);
         if setup.code.is_some() {
             let blocks = recorded_blocks(&row, recorder)?;
             setup.breakpoints.inspect(|breakpoints| breakpoints.count(&blocks));
@@ -180,9 +180,12 @@ fn with_evaluations(mut state: State, setup: &Setup<'_>, recorder: &Recorder) ->
     }
     births.retain(|&(id, _)| state.exploration.is_in_corpus(id));
     births.dedup_by_key(|&mut (_, generation)| generation);
+    let mut scripts = Vec::new();
     for (_, generation) in births {
-        state.exploration.keep(recorder.scripts().generation(generation)?.unwrap_or_default());
+        let bred = recorder.scripts().generation(generation)?.unwrap_or_default();
+        scripts.extend(bred.into_iter().filter(|it| state.exploration.is_in_corpus(it.id.0)));
     }
+    state.exploration.keep(scripts);
     Ok(state)
 }
 

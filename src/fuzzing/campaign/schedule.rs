@@ -7,16 +7,14 @@ use std::time::Duration;
 use super::setup::Setup;
 use super::triviality::{has_idle_formula, is_easy_to_guess};
 use crate::fuzzing::record::format::EvaluationRow;
-use crate::smt::generator::general::parts::{ALL, MIXED, SEEDS};
+use crate::smt::generator::general::parts::{ALL, MIXED};
 use crate::smt::generator::{Generator, STRINGS, Swarm, logic_of};
 use crate::smt::operator::declarations::drop_unused;
 use crate::smt::operator::objectives::with_defined_objectives;
-use crate::smt::operator::type_aware::{TypeAware, Way};
-use crate::smt::operator::{Context, mutation};
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::signature::table;
 use crate::solvers::evaluate::runtime::is_solved_as_recorded;
-use crate::support::random::{FuzzRng, below, chance, pick, repeats};
+use crate::support::random::{FuzzRng, below, chance};
 
 /// What a candidate or a refused script is charged beside its runs, in limits. Finding a candidate's cause takes about that.
 const PENALTY: f64 = 0.25;
@@ -29,17 +27,12 @@ const IDLE: f64 = 0.1;
 const HARD: f64 = 0.6;
 /// The name of the source of layered formulas.
 const LAYERED: &str = "layered";
-/// A mutant of a seed gets one more mutation with this probability, up to so many more.
-const ONE_MORE: f64 = 0.75;
-const MOST_FURTHER_MUTATIONS: usize = 40;
 
 #[derive(Debug)]
 enum Maker {
     /// The general generator's family at this place.
     Family(usize),
     Swarm(Box<Swarm>),
-    /// The user's seeds, and then type-aware mutants of them.
-    Seeds,
 }
 
 #[derive(Debug)]
@@ -76,8 +69,6 @@ impl Schedule {
             all.extend(has("bvadd").then(|| ("qf-bv", "bit-vectors", swarm("QF_BV"))));
         }
         all.extend(logic_of(generator).map(|logic| (LAYERED, LAYERED, swarm(logic))));
-        // A search with a corpus has sources of its own for the seeds and their offspring.
-        all.extend((!setup.seeds.is_empty() && !setup.config.wants_blocks()).then_some((SEEDS, SEEDS, Maker::Seeds)));
         let source = |(name, theory, maker)| Source { name, theory, maker, scripts: 0, seconds: 0.0, causes: 0 };
         Schedule {
             sources: all.into_iter().map(source).collect(),
@@ -110,8 +101,8 @@ impl Schedule {
         let theories: f64 = self.sources.iter().map(of_theory).sum();
         let share = |source: &Source| {
             let at_first = match source.theory {
-                // The mixed scripts have all sorts and features, and the user's own benchmarks are what they care for.
-                MIXED | SEEDS => theories * of_theory(source),
+                // The mixed scripts have all sorts and features.
+                MIXED => theories * of_theory(source),
                 LAYERED => 0.1,
                 theory if OFTEN_REPORTED.contains(&theory) => REPORTED_FACTOR * of_theory(source),
                 _ => of_theory(source),
@@ -121,8 +112,8 @@ impl Schedule {
         self.sources.iter().map(share).collect()
     }
 
-    /// The source of each of the next scripts, and how many that source has made before it.
-    pub(super) fn turns(&self, count: u32) -> Vec<(usize, u32)> {
+    /// The source of each of the next scripts.
+    pub(super) fn turns(&self, count: u32) -> Vec<usize> {
         let mut made: Vec<u32> = self.sources.iter().map(|source| source.scripts).collect();
         let shares = self.shares();
         let next = |_| {
@@ -132,24 +123,18 @@ impl Schedule {
             };
             let index = (0..made.len()).min_by(|one, other| due(one).total_cmp(&due(other)))?;
             made[index] += 1;
-            Some((index, made[index] - 1))
+            Some(index)
         };
         (0..count).map_while(next).collect()
     }
 
     /// A script of any source; `None` if there is no source.
     pub(super) fn any_script(&self, setup: &Setup<'_>, rng: &mut FuzzRng) -> Option<Script> {
-        (!self.sources.is_empty()).then(|| self.script(below(rng, self.sources.len()), u32::MAX, setup, rng).0)
+        (!self.sources.is_empty()).then(|| self.script(below(rng, self.sources.len()), setup, rng).0)
     }
 
-    /// The script of this number from the source of this index, and the name of that source.
-    pub(super) fn script(
-        &self,
-        index: usize,
-        number: u32,
-        setup: &Setup<'_>,
-        rng: &mut FuzzRng,
-    ) -> (Script, &'static str) {
+    /// A script from the source of this index, and the name of that source.
+    pub(super) fn script(&self, index: usize, setup: &Setup<'_>, rng: &mut FuzzRng) -> (Script, &'static str) {
         let Source { name, maker, .. } = &self.sources[index];
         let script = match maker {
             Maker::Family(place) => {
@@ -162,26 +147,9 @@ impl Schedule {
                 script
             }
             Maker::Swarm(swarm) => swarm.generate(rng),
-            Maker::Seeds => {
-                setup.seeds.get(number as usize).map_or_else(|| mutant(setup, rng), |(_, seed)| seed.clone())
-            }
         };
         (script, name)
     }
-}
-
-fn mutant(setup: &Setup<'_>, rng: &mut FuzzRng) -> Script {
-    let mut script = pick(rng, setup.seeds).map(|(_, seed)| seed.clone()).unwrap_or_default();
-    let fragment = setup.fragment.in_logic(script.logic().unwrap_or(setup.fragment.logic).as_str()).admitting(&script);
-    for _ in 0..=repeats(rng, ONE_MORE, MOST_FURTHER_MUTATIONS) {
-        mutation::mutate_once(
-            &mut script,
-            &[&TypeAware::new(Way::Mixed)],
-            rng,
-            &Context { fragment: &fragment, grammar: setup.grammar },
-        );
-    }
-    script
 }
 
 /// The CPU seconds that an evaluation is charged, in a run with this limit.
@@ -205,7 +173,7 @@ mod tests {
         let mut schedule = Schedule { sources, candidates, limit: Duration::ZERO, first: Duration::ZERO };
         schedule.credit(0..9);
         let turns = schedule.turns(count);
-        std::array::from_fn(|index| turns.iter().filter(|turn| turn.0 == index).count())
+        std::array::from_fn(|index| turns.iter().filter(|&&turn| turn == index).count())
     }
 
     #[test]

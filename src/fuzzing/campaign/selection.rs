@@ -21,12 +21,13 @@ impl Campaign<'_> {
         let (offspring, mut rows): (Vec<Known>, Vec<EvaluationRow>) = batch.evaluated.into_values().unzip();
         self.pay_for(&offspring);
         for row in &rows {
-            self.state.note_row(row);
+            self.state.note_row(row, &self.setup);
         }
         self.save_suspects(offspring.iter())?;
         let parents = self.state.population.len();
-        let mut contenders = self.score(offspring.clone());
-        self.explore(&offspring, &rows);
+        let explored = if self.setup.code.is_some() { offspring.clone() } else { Vec::new() };
+        let mut contenders = self.score(offspring);
+        self.explore(&explored, &rows);
         for new in &mut contenders[parents..] {
             self.state.ask_stateful(new, self.setup.config);
         }
@@ -145,11 +146,14 @@ impl Campaign<'_> {
                 contender.coverage_score = contender.known.coverage().map_or(0.0, |counts| rarity.score(counts));
             }
         }
+        if contenders.iter().any(|it| it.known.coverage().is_some()) {
+            return contenders;
+        }
         if let Some(code) = self.setup.code {
             for contender in &mut contenders {
                 contender.coverage_score = self.state.exploration.reach.reward(&contender.known.behaviour.blocks, code);
             }
-        } else if contenders.iter().all(|it| it.known.coverage().is_none()) {
+        } else {
             let scores = rarities(&contenders.iter().map(|it| &it.known.behaviour).collect::<Vec<_>>());
             contenders.iter_mut().zip(scores).for_each(|(it, score)| it.coverage_score = score);
         }

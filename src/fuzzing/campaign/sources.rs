@@ -7,7 +7,7 @@ mod offspring;
 
 use std::ops::Range;
 
-pub(super) use derived::{Children, Mutants, Storm, Stringbreak};
+pub(super) use derived::{Children, Stringbreak};
 pub(super) use generated::{Extended, Fresh, Immigrants, Probes, Seeds, Smallest, Theories};
 pub(super) use offspring::Offspring;
 
@@ -38,11 +38,6 @@ pub(super) trait ScriptSource: Sync {
     /// If the run must compare the rewrites of its solvers for it: the share of the search's time that this may take at first.
     fn probing_share(&self) -> Option<f64> {
         None
-    }
-
-    /// Whether it goes through a list, and so needs the same number of slots in every generation.
-    fn is_enumerated(&self) -> bool {
-        false
     }
 }
 

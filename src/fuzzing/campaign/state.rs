@@ -10,7 +10,6 @@ use super::knowledge::Knowledge;
 use super::population::{Contender, Known, Member, Totals};
 use super::schedule::Schedule;
 use super::setup::Setup;
-use super::shares::Shares;
 use super::similarity::SimilarityCache;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::EvaluationRow;
@@ -40,16 +39,17 @@ pub(crate) struct State {
     /// Those that the calling program adds. They follow the preset's, and the stateful ones follow them.
     added: Vec<Feedback>,
     stateful: Vec<Stateful>,
-    pub(super) shares: Shares,
+    /// The position of the first seed that has not run.
+    pub(super) next_seed: usize,
     /// The list of small scripts, once it was needed.
     pub(super) small: OnceLock<Mutex<Small>>,
-    /// If the run has one, it makes all scripts.
+    /// If the run has one, it makes the fresh scripts.
     pub(super) schedule: Option<Schedule>,
 }
 
 impl State {
     /// Before generation 0 of a run.
-    pub(super) fn new(setup: &Setup<'_>, feedbacks: Vec<Feedback>, shares: Shares) -> Self {
+    pub(super) fn new(setup: &Setup<'_>, feedbacks: Vec<Feedback>) -> Self {
         State {
             generation: None,
             population: Vec::new(),
@@ -64,7 +64,7 @@ impl State {
             feedbacks,
             added: setup.extensions.feedbacks(),
             stateful: setup.extensions.stateful_objectives(),
-            shares,
+            next_seed: 0,
             small: OnceLock::new(),
             schedule: setup.config.is_scheduled().then(|| Schedule::new(setup)),
         }
@@ -103,9 +103,10 @@ impl State {
     }
 
     /// Tells the sources what became of one of their scripts.
-    pub(super) fn note_row(&mut self, row: &EvaluationRow) {
-        if self.shares.adapts() {
-            self.shares.note(row);
+    pub(super) fn note_row(&mut self, row: &EvaluationRow, setup: &Setup<'_>) {
+        if !row.seed_file.is_empty() {
+            let ahead = setup.seeds.iter().skip(self.next_seed).position(|(file, _)| *file == row.seed_file);
+            self.next_seed += ahead.map_or(0, |count| count + 1);
         }
         if let Some(schedule) = &mut self.schedule {
             schedule.note(row);

@@ -182,7 +182,7 @@ impl RunOptions {
         // A run has mostly chosen its variant itself, so that gives way to the user's --no-ladder or --generator.
         let gives_way = self.variant.is_none() && file.screening.is_some();
         let mut options = self.or(file);
-        if gives_way && !options.admits_work() && options.variant.is_some_and(Variant::needs_ladder) {
+        if gives_way && options.variant.is_some_and(|variant| !options.admits(variant)) {
             options.variant = Some(Variant::Diverse);
         }
         options
@@ -200,20 +200,18 @@ impl RunOptions {
         RunOptions { limit: Some(LIMIT), observe_limit: Some(OBSERVE_LIMIT), confirm, ..unless }
     }
 
-    /// Whether a user's new run takes `work` in place of `diverse`, given solvers that count their work.
+    /// Whether a user's new run takes `work` in place of `diverse`.
     pub(crate) fn prefers_work(&self) -> bool {
         // These steer `diverse`, and would have little effect on `work`. But `diverse` ignores added objectives.
-        let steers = self.seeds.is_some()
-            || self.mutators.is_some()
-            || self.crossover.or(self.mutation).is_some()
-            || self.stagnation.is_some();
+        let steers = self.crossover.or(self.mutation).is_some() || self.stagnation.is_some();
         let has_objectives = self.added.as_ref().is_some_and(|it| !it.objectives.is_empty());
-        self.variant.is_none() && self.admits_work() && (has_objectives || !steers)
+        self.variant.is_none() && self.ladder != Some(false) && (has_objectives || !steers)
     }
 
-    /// Whether ladder and generator leave room for `work`.
-    fn admits_work(&self) -> bool {
-        self.ladder != Some(false) && !self.generator.as_deref().is_some_and(parts::is_scheduled)
+    /// Whether ladder and generator leave room for a variant.
+    fn admits(&self, variant: Variant) -> bool {
+        !(variant.needs_ladder() && self.ladder == Some(false)
+            || variant == Variant::Smallest && self.generator.as_deref().is_some_and(parts::is_scheduled))
     }
 }
 

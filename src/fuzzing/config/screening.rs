@@ -12,7 +12,7 @@ pub(crate) struct Screening {
     pub(crate) small_slots: u32,
     /// How many of those scripts earlier runs have tried.
     pub(crate) small_skipped: u16,
-    /// Whether all scripts come from sources that share the budget.
+    /// Whether fresh scripts come from sources that share the budget.
     pub(crate) scheduled: bool,
     /// Whether an `unknown` beside a quick reference makes a candidate. It does if that is another version of the target.
     pub(crate) unknown_counts: bool,

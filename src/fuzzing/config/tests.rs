@@ -139,8 +139,12 @@ fn the_file_names_every_variant_and_option() {
 
 #[test]
 fn work_is_the_default_unless_an_option_needs_diverse() {
-    assert!(settings("").prefers_work() && settings("seeds = 'a'\nadded.objectives = ['mine']").prefers_work());
-    for text in ["seeds = 'a'", "mutation = 0.5", "ladder = false", "generator = 'all'", "variant = 'diverse'"] {
+    assert!(
+        ["", "seeds = 'a'", "generator = 'all'", "mutation = 0.5\nadded.objectives = ['mine']"]
+            .iter()
+            .all(|it| settings(it).prefers_work())
+    );
+    for text in ["mutation = 0.5", "ladder = false", "variant = 'diverse'"] {
         assert!(!settings(text).prefers_work(), "{text}");
     }
 }

@@ -5,7 +5,6 @@ use std::path::Path;
 
 use super::beginning::{read_table, write_table};
 use super::format::{BlocksRow, ChangedRow};
-use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::search::reach::CodeMap;
 use crate::support::storage::{RecordError, RunDirectory, names, read_json, table};
 
@@ -15,13 +14,17 @@ const CODE: &str = "code";
 /// Scripts in the dialect that spells every operator, by their names.
 type CorpusTexts = BTreeMap<String, String>;
 
-/// Records the map, or that a run which wants one has none. This comes before the run's configuration is written.
-pub(crate) fn write_code(run: &RunDirectory, config: &RunConfig, code: Option<&CodeMap>) -> Result<(), RecordError> {
-    if config.wants_blocks() { write_table(&run.path(names::OBSERVATIONS).join(CODE), &code) } else { Ok(()) }
+/// Records the map if the run has one. This comes before the run's configuration is written.
+pub(crate) fn write_code(run: &RunDirectory, code: Option<&CodeMap>) -> Result<(), RecordError> {
+    let path = run.path(names::OBSERVATIONS).join(CODE);
+    // A start that was killed may have left another map.
+    if code.is_some() || path.exists() { write_table(&path, &code) } else { Ok(()) }
 }
 
-pub(crate) fn read_code(root: &Path, config: &RunConfig) -> Result<Option<CodeMap>, RecordError> {
-    if config.wants_blocks() { read_table(&root.join(names::OBSERVATIONS).join(CODE)) } else { Ok(None) }
+/// `None` for a run without block coverage.
+pub(crate) fn read_code(root: &Path) -> Result<Option<CodeMap>, RecordError> {
+    let path = root.join(names::OBSERVATIONS).join(CODE);
+    if path.exists() { read_table(&path) } else { Ok(None) }
 }
 
 /// Writes what the run has reached so far.

@@ -5,9 +5,11 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::defects::oracle::model::asking_as;
-use crate::defects::oracle::worth::{ModelVerdict, model_in, verdict};
+use crate::defects::oracle::worth::{ModelVerdict, model_in, verdict_within};
+use crate::smt::semantics::evaluate;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::EvaluateError;
+use crate::solvers::evaluate::behaviour::work_in;
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::evaluate::written::{text_for, undecided_operator};
 use crate::solvers::solver::answer::Answer;
@@ -26,6 +28,18 @@ pub(super) struct TargetRun {
     pub(super) counters: BTreeMap<String, u64>,
     /// The breakpoints that it has hit.
     pub(super) blocks: Vec<u32>,
+}
+
+impl TargetRun {
+    /// Its work in the solver's own units, if it has printed that.
+    pub(super) fn counted_work(&self) -> Option<u64> {
+        work_in(&self.counters).or(self.work)
+    }
+
+    /// The same, or else its CPU microseconds.
+    pub(super) fn work_or_time(&self) -> u64 {
+        self.counted_work().unwrap_or((1e6 * self.timed.cpu_seconds) as u64)
+    }
 }
 
 /// How one run of the ladder is limited and observed.
@@ -79,10 +93,12 @@ pub(super) fn run(
     let (answer, model_holds) = match answer {
         Answer::Interrupted => return Err(EvaluateError::Interrupted),
         Answer::Unknown(_) | Answer::Rejected(_) if has_used_up => (Answer::Timeout, false),
-        Answer::Sat if asking.is_some() => match verdict(model_in(&output), script, target.profile.dialect) {
-            ModelVerdict::Refuted(why) => (Answer::InvalidModel(why.into_iter().next().unwrap_or_default()), false),
-            verdict => (Answer::Sat, verdict == ModelVerdict::Satisfies),
-        },
+        Answer::Sat if asking.is_some() => {
+            match verdict_within(model_in(&output), script, target.profile.dialect, evaluate::Limits::SMALL) {
+                ModelVerdict::Refuted(why) => (Answer::InvalidModel(why.into_iter().next().unwrap_or_default()), false),
+                verdict => (Answer::Sat, verdict == ModelVerdict::Satisfies),
+            }
+        }
         answer => (answer, false),
     };
     Ok(TargetRun { timed: Timed::of(answer, &run), work, model_holds, counters, blocks: hit.take() })

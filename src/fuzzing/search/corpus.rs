@@ -8,8 +8,12 @@ use rustc_hash::FxHashMap;
 
 use crate::support::random::FuzzRng;
 
-/// What a script without offspring counts as having cost, in CPU seconds: about one run.
-const FIRST_SECONDS: f64 = 0.01;
+/// No script counts as cheaper than so many CPU seconds.
+const LEAST_SECONDS: f64 = 0.01;
+/// What a script has beside its rare blocks, so that there are parents when no block is rare any more.
+const LEAST_WEIGHT: f64 = 0.1;
+/// A script's chance falls with the root of its age in so many scripts: a late find lies beside code that little else reaches.
+const AGEING: f64 = 300.0;
 
 #[derive(Debug, Default)]
 pub(crate) struct Corpus {
@@ -21,15 +25,23 @@ pub(crate) struct Corpus {
 #[derive(Debug)]
 struct Entry {
     complexity: u64,
-    /// The sum of the weights of its blocks.
+    /// The sum of the weights of its blocks, and of those that are still rare.
     held: u64,
-    /// What its offspring have cost.
+    rare: u64,
+    /// What it and its offspring have cost.
     seconds: f64,
 }
 
 impl Corpus {
-    /// Gives a script those of its blocks that no simpler or equally simple one holds. One without blocks leaves the corpus.
-    pub(crate) fn offer(&mut self, id: u32, complexity: u64, blocks: &[u32], weight: impl Fn(u32) -> u64) {
+    /// Gives a script those of its rare blocks that no simpler or equally simple one holds. One without blocks leaves the corpus.
+    pub(crate) fn offer(
+        &mut self,
+        id: u32,
+        complexity: u64,
+        seconds: f64,
+        blocks: &[u32],
+        weight: impl Fn(u32) -> u64,
+    ) {
         let mut held = 0;
         for &block in blocks {
             if let Some((holder, entry)) = self.holders.get(&block).and_then(|it| Some((it, self.entries.get_mut(it)?)))
@@ -38,6 +50,7 @@ impl Corpus {
                     continue;
                 }
                 entry.held -= weight(block);
+                entry.rare -= weight(block);
                 if entry.held == 0 {
                     self.entries.remove(holder);
                 }
@@ -45,7 +58,15 @@ impl Corpus {
             self.holders.insert(block, id);
             held += weight(block);
         }
-        self.entries.extend((held > 0).then_some((id, Entry { complexity, held, seconds: FIRST_SECONDS })));
+        let entry = Entry { complexity, held, rare: held, seconds: seconds.max(LEAST_SECONDS) };
+        self.entries.extend((held > 0).then_some((id, entry)));
+    }
+
+    /// Takes in that a block of this weight is no longer rare.
+    pub(crate) fn note_common(&mut self, block: u32, weight: u64) {
+        if let Some(entry) = self.holders.get(&block).and_then(|holder| self.entries.get_mut(holder)) {
+            entry.rare -= weight;
+        }
     }
 
     /// Charges a script for one of its offspring.
@@ -53,9 +74,12 @@ impl Corpus {
         self.entries.entry(id).and_modify(|entry| entry.seconds += seconds);
     }
 
-    /// So many parents. A script's chance grows with the root of the blocks that it holds, and falls with what it was charged.
+    /// So many parents. A script's chance is its rare blocks per second of solver time: where few scripts have been, most is
+    /// left to find. Its offspring make those blocks common, so the search moves on to what they have found.
     pub(crate) fn parents(&self, count: usize, rng: &mut FuzzRng) -> Vec<u32> {
-        let weights = self.entries.values().map(|entry| (entry.held as f64).sqrt() / entry.seconds);
+        let newest = self.entries.keys().next_back().copied().unwrap_or(0);
+        let age = |id: u32| (1.0 + f64::from(newest - id) / AGEING).sqrt();
+        let weights = self.entries.iter().map(|(&id, it)| (it.rare as f64 + LEAST_WEIGHT) / it.seconds / age(id));
         let Ok(distribution) = WeightedIndex::new(weights) else { return Vec::new() };
         let ids: Vec<u32> = self.entries.keys().copied().collect();
         (0..count).map(|_| ids[distribution.sample(rng)]).collect()
@@ -79,19 +103,20 @@ mod tests {
     fn a_script_stays_while_it_is_the_simplest_for_some_block() {
         let mut corpus = Corpus::default();
         for (id, complexity, blocks) in [(0, 9, &[1, 2][..]), (1, 5, &[1]), (2, 5, &[1]), (3, 7, &[1, 2])] {
-            corpus.offer(id, complexity, blocks, |_| 1);
+            corpus.offer(id, complexity, 0.0, blocks, |_| 1);
         }
         assert_eq!([0, 1, 2, 3].map(|id| corpus.contains(id)), [false, true, false, true]);
     }
 
     #[test]
-    fn parents_hold_much_and_have_cost_little() {
+    fn parents_hold_many_rare_blocks_and_have_cost_little() {
         let mut corpus = Corpus::default();
         assert!(corpus.parents(3, &mut rng_for(0, 0, 0)).is_empty());
-        (0..3).for_each(|id| corpus.offer(id, 1, &[id], |block| if block == 0 { 100 } else { 1 }));
+        (0..4).for_each(|id| corpus.offer(id, 1, 0.0, &[id], |block| if block == 1 { 1 } else { 10 }));
         corpus.charge(2, 1.0);
+        corpus.note_common(3, 10);
         let parents = corpus.parents(1000, &mut rng_for(0, 0, 0));
-        let [rich, plain, costly] = [0, 1, 2].map(|id| parents.iter().filter(|&&it| it == id).count());
-        assert!(rich > 850 && plain > 50 && costly < 10, "{rich} {plain} {costly}");
+        let [rich, plain, costly, spent] = [0, 1, 2, 3].map(|id| parents.iter().filter(|&&it| it == id).count());
+        assert!(rich > 830 && plain > 50 && costly < 25 && spent < 25, "{rich} {plain} {costly} {spent}");
     }
 }

@@ -76,12 +76,18 @@ impl Reach {
         sum as f64
     }
 
+    pub(crate) fn is_rare(&self, block: u32) -> bool {
+        self.scripts.get(&block).is_none_or(|&scripts| scripts < self.rare)
+    }
+
     /// Counts a script that has reached these blocks.
     pub(crate) fn merge(&mut self, blocks: &[u32], code: &CodeMap) {
         for &block in blocks {
             let scripts = self.scripts.entry(block).or_default();
             *scripts = scripts.saturating_add(1);
-            if let Some(function) = code.function_of(block).filter(|&it| self.functions.insert(it)) {
+            if *scripts == 1
+                && let Some(function) = code.function_of(block).filter(|&it| self.functions.insert(it))
+            {
                 self.changed_functions += u64::from(code.is_changed(function));
             }
         }

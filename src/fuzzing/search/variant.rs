@@ -29,7 +29,7 @@ pub(crate) enum Variant {
     Swarm,
     /// Mostly fresh scripts. The best script of each set of operators survives.
     Diverse,
-    /// NSGA-II on the solvers' own counts of work.
+    /// NSGA-II on the solvers' work and on block coverage, with a corpus.
     Work,
     WorkNoDifference,
     WorkNoCoverage,

@@ -22,33 +22,46 @@ struct Point {
     axes: Axes,
     t_score: f64,
     lines: Option<u64>,
+    counters: f64,
 }
 
 /// Which objectives all runs have measured, beside complexity.
 #[derive(Clone, Copy, PartialEq)]
 enum Axes {
     TimeAndLines,
+    WorkAndBlocks,
     WorkAndCounters,
     Time,
 }
 
 impl Axes {
     fn of(study: &Study) -> Self {
+        let has_reward = |run: &Run| run.evaluations.iter().any(|row| row.coverage_score.is_some());
         let mut begun = study.runs().filter(|run| !run.members.is_empty());
         if begun.all(|run| run.evaluations.iter().any(|row| row.lines_covered.is_some())) {
             Axes::TimeAndLines
-        } else if study.runs().all(|run| !run.work.is_empty()) {
-            Axes::WorkAndCounters
-        } else {
+        } else if study.runs().any(|run| run.work.is_empty()) {
             Axes::Time
+        } else if study.runs().all(has_reward) {
+            Axes::WorkAndBlocks
+        } else if study.runs().any(has_reward) {
+            Axes::Time
+        } else {
+            Axes::WorkAndCounters
         }
+    }
+
+    fn has_work(self) -> bool {
+        matches!(self, Axes::WorkAndBlocks | Axes::WorkAndCounters)
     }
 
     /// The name and unit of each.
     fn names(self) -> [(&'static str, &'static str); 3] {
         let complexity = ("complexity", "nodes and assertions");
+        let work = ("work ratio", "target / reference");
         match self {
-            Axes::WorkAndCounters => [("work ratio", "target / reference"), ("counters reached", "count"), complexity],
+            Axes::WorkAndBlocks => [work, ("coverage reward", "points"), complexity],
+            Axes::WorkAndCounters => [work, ("counters reached", "count"), complexity],
             _ => [("t-score", "s"), ("lines covered", "lines"), complexity],
         }
     }
@@ -75,7 +88,7 @@ pub(super) fn figures(study: &Study) -> Vec<Figure> {
         },
         data: data.clone(),
     };
-    let by_work = measured == Axes::WorkAndCounters;
+    let by_work = measured.has_work();
     let rest = if study.compares() { "" } else { " Small dots are the rest of the population." };
     let flat = |what: &str| {
         if measured == Axes::Time {
@@ -123,8 +136,12 @@ pub(super) fn figures(study: &Study) -> Vec<Figure> {
 }
 
 fn source(study: &Study, measured: Axes) -> String {
-    if measured == Axes::WorkAndCounters {
-        let meaning = "Work is a solver's own count; counters reached: the target's statistics that are not zero";
+    if measured.has_work() {
+        let coverage = match measured {
+            Axes::WorkAndBlocks => "coverage reward: Algorithm 2 on the blocks that were rare when the script ran",
+            _ => "counters reached: the target's statistics that are not zero",
+        };
+        let meaning = format!("Work is a solver's own count, or else its time; {coverage}");
         return format!("{meaning}; complexity: Eq. 2 without its sign. Fronts of {}.", pooled(study));
     }
     format!(
@@ -151,6 +168,7 @@ fn member(arm: usize, run: &Run, id: u32, axes: Axes) -> Option<Point> {
     let row = run.evaluation(id)?;
     let [time, coverage] = match axes {
         Axes::TimeAndLines => [row.t_score, row.lines_covered? as f64],
+        Axes::WorkAndBlocks => [run.work.get(&id)?[0], row.coverage_score?],
         Axes::WorkAndCounters => *run.work.get(&id)?,
         Axes::Time => [row.t_score, 0.0],
     };
@@ -161,6 +179,7 @@ fn member(arm: usize, run: &Run, id: u32, axes: Axes) -> Option<Point> {
         run: run.label.clone(),
         id,
         on_front: false,
+        counters: run.work.get(&id).map_or(0.0, |[_, counters]| *counters),
         objectives,
         result,
         axes,
@@ -253,7 +272,7 @@ fn projection(study: &Study, points: &[Point], x: usize, y: usize) -> Drawing {
 }
 
 fn data(study: &Study, points: &[Point], measured: Axes) -> Data {
-    const COLUMNS: [&str; 10] = [
+    const COLUMNS: [&str; 11] = [
         "arm",
         "run",
         "id",
@@ -264,11 +283,16 @@ fn data(study: &Study, points: &[Point], measured: Axes) -> Data {
         "target_result",
         "work_ratio",
         "counters",
+        "coverage_reward",
     ];
-    let width = if measured == Axes::WorkAndCounters { 10 } else { 8 };
+    let width = match measured {
+        Axes::WorkAndBlocks => 11,
+        Axes::WorkAndCounters => 10,
+        _ => 8,
+    };
     let mut data = Data::new(&COLUMNS[..width]);
     for point in points {
-        let [work, counters, complexity] = point.objectives.map(|value| value.to_string());
+        let [work, coverage, complexity] = point.objectives.map(|value| value.to_string());
         let (arm, lines) =
             (study.arms[point.arm].name.clone(), point.lines.map(|it| it.to_string()).unwrap_or_default());
         let row = [
@@ -281,7 +305,8 @@ fn data(study: &Study, points: &[Point], measured: Axes) -> Data {
             complexity,
             point.result.clone(),
             work,
-            counters,
+            point.counters.to_string(),
+            coverage,
         ];
         data.rows.push(row[..width].to_vec());
     }

@@ -61,7 +61,7 @@ pub struct Run {
     pub(in crate::report) sums: Sums,
     /// One generation of so many is in the sample; 1 if all are.
     pub(in crate::report) stride: u32,
-    /// The work ratio and the number of counters of the members that have both.
+    /// The work ratio and the number of counters of each member; 0 for what was not measured.
     pub(in crate::report) work: BTreeMap<u32, [f64; 2]>,
     /// What it had reached of the target's code after each generation; empty without block coverage.
     pub(in crate::report) blocks: Vec<BlocksRow>,
@@ -293,5 +293,5 @@ fn work_in(root: &Path, is_wanted: impl Fn(u32) -> bool) -> Result<BTreeMap<u32,
     }
     let table = root.join(names::EVALUATIONS);
     let rows = crate::support::storage::each_row::<Row>(&table)?.flatten().filter(|row| is_wanted(row.id));
-    Ok(rows.filter_map(|row| Some((row.id, [row.work_ratio?, row.counters]))).collect())
+    Ok(rows.map(|row| (row.id, [row.work_ratio.unwrap_or(0.0), row.counters])).collect())
 }

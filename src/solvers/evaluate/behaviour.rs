@@ -8,10 +8,6 @@ use crate::solvers::coverage::Rarity;
 
 /// About what reading a script costs. It is added to both sides, so that the ratio of two trivial runs says nothing.
 const BASE_WORK: f64 = 200.0;
-/// Two solvers count in different units, so below this their ratio says nothing either.
-const TRIVIAL_WORK: u64 = 1500;
-/// Below this a script was decided without a search, so even another version is not worth asking.
-const REWRITING_WORK: u64 = 300;
 /// The ends of the names of Z3's and cvc5's counters of all work.
 const WORK: [&str; 2] = ["rlimit-count", "resourceUnitsUsed"];
 
@@ -27,15 +23,9 @@ pub(crate) struct Behaviour {
     pub(crate) blocks: Vec<u32>,
 }
 
-/// A run's count of work; its CPU microseconds if it has printed none.
-pub(crate) fn work_of(counters: &BTreeMap<String, u64>, cpu_seconds: f64) -> u64 {
-    let counted = counters.iter().find(|(name, _)| WORK.iter().any(|it| name.ends_with(it)));
-    counted.map_or((1e6 * cpu_seconds) as u64, |(_, work)| *work)
-}
-
-/// Whether the target did so little that no other solver can be much quicker.
-pub(crate) fn is_trivial(work: u64, has_versions: bool) -> bool {
-    work < if has_versions { REWRITING_WORK } else { TRIVIAL_WORK }
+/// The count of all work among a run's counters.
+pub(crate) fn work_in(counters: &BTreeMap<String, u64>) -> Option<u64> {
+    counters.iter().find(|(name, _)| WORK.iter().any(|it| name.ends_with(it))).map(|(_, work)| *work)
 }
 
 impl Behaviour {
@@ -102,9 +92,9 @@ mod tests {
     }
 
     #[test]
-    fn work_is_the_solvers_own_count_or_else_its_time() {
+    fn work_is_found_among_the_counters_of_z3_and_cvc5() {
         let works =
-            ["(:rlimit-count 7)", r#"(("resource::resourceUnitsUsed" 9))"#, ""].map(|it| work_of(&statistics(it), 0.5));
-        assert_eq!(works, [7, 9, 500_000]);
+            ["(:rlimit-count 7)", r#"(("resource::resourceUnitsUsed" 9))"#, ""].map(|it| work_in(&statistics(it)));
+        assert_eq!(works, [Some(7), Some(9), None]);
     }
 }

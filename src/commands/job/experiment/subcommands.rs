@@ -61,7 +61,6 @@ impl Jobs for Subcommands<'_> {
     fn fuzz(&self, root: &Path, settings: RunOptions, threads: NonZeroUsize) -> anyhow::Result<()> {
         let asked = Asked {
             options: settings,
-            prefers_work: false,
             extensions: Extensions::default(),
             profiles: self.profiles,
             known: &[],

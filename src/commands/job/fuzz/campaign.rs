@@ -34,8 +34,6 @@ use crate::support::threads::thread_pool;
 pub(crate) struct Asked<'a> {
     /// What was said of it; defaults fill the rest.
     pub(crate) options: RunOptions,
-    /// Whether a new run takes the variant `work` if both solvers count their work.
-    pub(crate) prefers_work: bool,
     pub(crate) extensions: Extensions,
     /// The paths of `--known`, whose causes a new run leaves out.
     pub(crate) known: &'a [PathBuf],
@@ -50,8 +48,9 @@ pub(crate) struct Asked<'a> {
 impl Asked<'_> {
     /// With the defaults of a user's new run. A run that is resumed goes on as it began.
     pub(crate) fn with_defaults(self) -> Self {
-        let (prefers_work, defaults) = (self.options.prefers_work(), self.options.unless_told());
-        Asked { options: self.options.or(defaults), prefers_work, ..self }
+        let mut defaults = self.options.unless_told();
+        defaults.variant = self.options.prefers_work().then_some(Variant::Work).or(defaults.variant);
+        Asked { options: self.options.or(defaults), ..self }
     }
 }
 
@@ -102,32 +101,25 @@ impl Ground<'_> {
 
 /// Begins a campaign, recorded in `out`.
 pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console: &Console) -> anyhow::Result<Report> {
-    let Asked { options, prefers_work, extensions, known, profiles, jobs, reserve } = asked;
+    let Asked { options, extensions, known, profiles, jobs, reserve } = asked;
     let mut earlier = Earlier::at(known)?;
     let mut config = RunConfig::resolve(RunOptions { seed: options.seed.or(earlier.next_seed), ..options })?;
     if config.added != extensions.names() {
         console.warn("warning: the configuration names parts that a program had added; this run does without them");
         config.added = extensions.names();
     }
-    if prefers_work {
-        // The solvers are not known yet, but the check below needs the variant that added objectives call for.
-        config.take_work(false);
-    }
     load_theories(&config)?;
     // Whatever the user got wrong must not leave a folder in the way of the next try, so that it is made last.
     RunDirectory::check_free(out)?;
     config.check_new()?;
     let roles = Roles::find(&config, profiles, interrupt)?;
-    if prefers_work {
-        config.take_work([&roles.target, &roles.reference].iter().all(|it| it.statistics_question().is_some()));
-    }
     complete(&mut config, &roles, console)?;
     let accepted = fragment_of(&config)?;
     extensions.check_generators(&accepted)?;
     let seeds = config.seeds.as_ref().map(|folder| seeds::read(folder, &accepted, console)).transpose()?;
     let mut seeds = seeds.unwrap_or_default();
     if config.wants_blocks() {
-        seeds.splice(0..0, seeds::of_corpus(&earlier.corpus(&config.generator)?));
+        seeds.splice(0..0, seeds::of_corpus(&earlier.corpus(&config.generator)?, &accepted));
     }
     let (notes, lines, environment) = (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));
     let bench = roles.into_bench(&config, jobs)?;
@@ -147,7 +139,7 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     Journal::open(&directory)?;
     earlier.write(&directory)?;
     answers.write(&directory)?;
-    write_code(&directory, &config, code.as_ref())?;
+    write_code(&directory, code.as_ref())?;
     store.save()?;
     let known = store.known();
     if !known.is_empty() {
@@ -217,7 +209,7 @@ pub(crate) fn resume(
     );
     Journal::open(&directory)?;
     let mut bench = roles.into_bench(&config, jobs)?.screening(config.screening, interrupt);
-    let code = read_code(root, &config)?;
+    let code = read_code(root)?;
     bench.cover_again(code.as_ref(), interrupt);
     let (code, breakpoints) = (code.as_ref(), bench.breakpoints.as_ref());
     let general = bench.general(&config, &mut Answers::read(root), interrupt)?;
@@ -255,11 +247,11 @@ pub(crate) fn replay(
     let seeds = seeds::parse_recorded(&texts)?;
     let log = ObservationLog::read(&root.join(names::OBSERVATIONS).join(OBSERVATION_LOG))?;
     extensions.check_objectives(&config.added)?;
-    let code = read_code(root, &config)?;
+    let code = read_code(root)?;
     let (code, breakpoints) = (code.as_ref(), None);
     let directory = RunDirectory::create(out)?;
     Journal::open(&directory)?;
-    write_code(&directory, &config, code)?;
+    write_code(&directory, code)?;
     let Aftermath { triage, hunt, .. } = read_summary(root)?.map(|summary| summary.aftermath).unwrap_or_default();
     for found in [("triage", triage), ("hunt", hunt)] {
         if let (what, Some(place)) = found {

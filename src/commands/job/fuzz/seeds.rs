@@ -65,11 +65,16 @@ fn seed(path: &Path, fragment: &Fragment) -> anyhow::Result<Script> {
     let text = input::read(path)?;
     let script = parse(&text, &name, &ParseOptions { dialect: input::dialect_in_run(path, &text) })?;
     let script = normalise_seed(&script)?;
+    check_within(&script, fragment)?;
+    Ok(script.compacted())
+}
+
+fn check_within(script: &Script, fragment: &Fragment) -> anyhow::Result<()> {
     // Where all theories are searched, the solvers decide what they take.
     if fragment.logic.as_str() != crate::smt::generator::general::parts::LOGIC {
-        fragment.admits(&script)?;
+        fragment.admits(script)?;
     }
-    Ok(script.compacted())
+    Ok(())
 }
 
 /// Names and texts, for the record.
@@ -83,13 +88,9 @@ pub(super) fn texts(seeds: &[(String, Script)]) -> Vec<(String, String)> {
         .collect()
 }
 
-/// The scripts of an earlier run's corpus, with all their commands. One that needs that run's `--theory` files is left out.
-pub(super) fn of_corpus(corpus: &[(String, String)]) -> Vec<(String, Script)> {
-    let options = ParseOptions { dialect: Some(DIALECT) };
-    corpus
-        .iter()
-        .filter_map(|(name, text)| Some((name.clone(), parse(text, name, &options).ok()?.compacted())))
-        .collect()
+/// The scripts of an earlier run's corpus, with all their commands. One that needs that run's `--theory` files or solvers is left out.
+pub(super) fn of_corpus(corpus: &[(String, String)], fragment: &Fragment) -> Vec<(String, Script)> {
+    corpus.iter().flat_map(recorded).filter(|(_, script)| check_within(script, fragment).is_ok()).collect()
 }
 
 /// Seeds from the record.
@@ -97,6 +98,9 @@ pub(super) fn of_corpus(corpus: &[(String, String)]) -> Vec<(String, Script)> {
 /// # Errors
 /// When a text is no longer a script.
 pub(super) fn parse_recorded(texts: &[(String, String)]) -> anyhow::Result<Vec<(String, Script)>> {
-    let options = ParseOptions { dialect: Some(DIALECT) };
-    texts.iter().map(|(name, text)| Ok((name.clone(), parse(text, name, &options)?.compacted()))).collect()
+    texts.iter().map(recorded).collect()
+}
+
+fn recorded((name, text): &(String, String)) -> anyhow::Result<(String, Script)> {
+    Ok((name.clone(), parse(text, name, &ParseOptions { dialect: Some(DIALECT) })?.compacted()))
 }

@@ -109,7 +109,7 @@ impl Fuzzed {
     /// How much of the target's code the run has reached, and which changed code it has not.
     fn reach(&self) -> Option<Vec<String>> {
         let last: BlocksRow = read_last_row(&self.root.join(names::BLOCKS)).ok()??;
-        let code = read_code(&self.root, &read_config(&self.root).ok()?).ok()??;
+        let code = read_code(&self.root).ok()??;
         let of = |part: u64, all: u64, thing| format!("{} of {}", grouped(&part.to_string(), ','), tallied(all, thing));
         let (blocks, functions) =
             (of(last.blocks, code.blocks, "block"), of(last.functions, code.functions.len() as u64, "function"));

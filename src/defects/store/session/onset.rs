@@ -20,24 +20,24 @@ impl Session {
             Ok(timed)
         };
         let answers = |timed: &Timed| timed.answer.is_solved() && !ran_out(timed, question.limit);
-        let (mut good, mut failing) = (None, Vec::new());
+        let (mut answering, mut failing) = (Vec::new(), Vec::new());
         // Halving would miss a release that fails between two that answer.
         for release in &self.between {
             let (timed, version) = (run(release)?, release.solver().version.clone());
             // A refusal tells nothing, and neither does an `unknown` on a slow script.
             if answers(&timed) {
-                good = Some(version);
+                answering.push(version);
             } else if ran_out(&timed, question.limit) || (work.gives_up && !timed.answer.is_refusal()) {
                 failing.push(version);
             }
         }
-        if good.is_none() && answers(&run(&InstalledProver::new(reference.clone()))?) {
-            good = Some(reference.version.clone());
+        if answering.is_empty() && answers(&run(&InstalledProver::new(reference.clone()))?) {
+            answering.push(reference.version.clone());
         }
-        Ok(good.map(|good| {
+        Ok(answering.pop().map(|good| {
             let bad = failing.iter().find(|&it| *it > good).unwrap_or(&self.target.solver().version).clone();
             failing.retain(|it| *it < good);
-            Onset { good, bad, also_bad: failing }
+            Onset { good, bad, also_good: answering, also_bad: failing }
         }))
     }
 }

@@ -6,16 +6,11 @@ use super::{Bred, Generation, ScriptSource};
 use crate::fuzzing::campaign::mutators;
 use crate::fuzzing::search::single_objective::{self, MUTATION_ROUNDS};
 use crate::smt::operator::Context;
-use crate::smt::operator::mutation::{Mutator, mutate_once};
+use crate::smt::operator::mutation::mutate_once;
 use crate::smt::operator::offspring::{Variation, offspring};
-use crate::smt::operator::storm::assignment::Assignments;
-use crate::smt::operator::storm::{Bounds, Pools, prepared};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::{Individual, Origin};
 use crate::support::random::FuzzRng;
-
-/// STORM's instances stay about as small as their parents.
-const STORM_BOUNDS: Bounds = Bounds { depth: 1, assertions: 4 };
 
 impl<'a> Generation<'a> {
     pub(super) fn context(&self) -> Context<'a> {
@@ -39,7 +34,9 @@ impl<'a> Generation<'a> {
         slots: Range<u32>,
         change: impl Fn(&mut Script, &mut FuzzRng) -> Option<&'static str>,
     ) {
-        for (parent, slot) in self.parents(&slots).into_iter().zip(slots) {
+        // Few members may be costly enough to be parents.
+        let of_corpus = self.state.exploration.parents(slots.len(), &mut self.rng_of_parents(&slots));
+        for (parent, slot) in self.parents(&slots).into_iter().chain(of_corpus).zip(slots) {
             self.draw(slot, |rng| {
                 let mut script = parent.script.clone();
                 let operator = change(&mut script, rng)?;
@@ -100,33 +97,6 @@ impl ScriptSource for Stringbreak {
                     .last()
                     .unwrap_or_default(),
             )
-        });
-    }
-}
-
-/// Parents after one of these mutations.
-#[derive(Debug)]
-pub(in crate::fuzzing::campaign) struct Mutants(pub(in crate::fuzzing::campaign) &'static [&'static dyn Mutator]);
-
-impl ScriptSource for Mutants {
-    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
-        let context = generation.context();
-        generation.mutate(slots, |script, rng| mutate_once(script, self.0, rng, &context));
-    }
-}
-
-/// Satisfiable combinations of a parent's formulas.
-#[derive(Debug)]
-pub(in crate::fuzzing::campaign) struct Storm;
-
-impl ScriptSource for Storm {
-    fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
-        let fragment = generation.setup.fragment;
-        generation.mutate(slots, |script, rng| {
-            let seed = prepared(script)?;
-            let assignment = Assignments::of(&seed).draw(rng);
-            *script = Pools::under(seed, &assignment, STORM_BOUNDS, rng)?.instance(STORM_BOUNDS, false, rng);
-            fragment.admits(script).is_ok().then_some("storm")
         });
     }
 }

@@ -9,6 +9,7 @@ use crate::fuzzing::campaign::state::State;
 use crate::smt::generator::general::parts::SEEDS;
 use crate::smt::generator::small::Small;
 use crate::smt::operator::local::extend_leaves;
+use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Origin;
 use crate::support::random::{below, between, chance};
 
@@ -75,10 +76,6 @@ impl ScriptSource for Smallest {
     fn is_independent(&self) -> bool {
         true
     }
-
-    fn is_enumerated(&self) -> bool {
-        true
-    }
 }
 
 /// Small scripts whose leaves become short concatenations, sums or products. Most reduced defects have this form, and the
@@ -121,10 +118,6 @@ impl ScriptSource for Probes {
         }
     }
 
-    fn is_enumerated(&self) -> bool {
-        true
-    }
-
     fn probing_share(&self) -> Option<f64> {
         Some(self.share)
     }
@@ -136,14 +129,17 @@ pub(in crate::fuzzing::campaign) struct Seeds;
 
 impl ScriptSource for Seeds {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
-        let seeds = generation.setup.seeds.iter().skip(generation.number as usize * slots.len());
-        for (slot, (file, script)) in slots.zip(seeds) {
-            generation.add(Bred { origin: Origin::Seed(file.clone()), ..Bred::new(slot, script.clone(), SEEDS) });
+        let mut seeds = generation.setup.seeds.iter().skip(generation.state.next_seed);
+        for slot in slots {
+            // A seed that is like an earlier one leaves its slot to the next.
+            let bred = |(file, script): &(String, Script)| Bred {
+                origin: Origin::Seed(file.clone()),
+                ..Bred::new(slot, script.clone(), SEEDS)
+            };
+            if !seeds.any(|seed| generation.add(bred(seed))) {
+                break;
+            }
         }
-    }
-
-    fn is_enumerated(&self) -> bool {
-        true
     }
 }
 
@@ -155,20 +151,16 @@ impl ScriptSource for Theories {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let (setup, Some(schedule)) = (generation.setup, &generation.state.schedule) else { return };
         let knowledge = &generation.state.knowledge;
-        for (slot, (source, mut next)) in slots.clone().zip(schedule.turns(slots.len() as u32)) {
+        for (slot, source) in slots.clone().zip(schedule.turns(slots.len() as u32)) {
             generation.draw(slot, |rng| {
-                // In place of a seed that was seen comes a mutant.
-                let number = std::mem::replace(&mut next, u32::MAX);
-                let (mut script, name) = schedule.script(source, number, setup, rng);
+                let (mut script, name) = schedule.script(source, setup, rng);
                 for _ in 0..REDRAWS {
-                    if name == SEEDS || chance(rng, knowledge.worth(&script)) {
+                    if chance(rng, knowledge.worth(&script)) {
                         break;
                     }
-                    (script, _) = schedule.script(source, number, setup, rng);
+                    (script, _) = schedule.script(source, setup, rng);
                 }
-                let seed = setup.seeds.get(number as usize).filter(|(_, seed)| *seed == script);
-                let origin = seed.map_or(Origin::Generated, |(file, _)| Origin::Seed(file.clone()));
-                Some(Bred { origin, ..Bred::new(slot, script, name) })
+                Some(Bred::new(slot, script, name))
             });
         }
     }

@@ -17,7 +17,7 @@ use crate::solvers::evaluate::individual::{Individual, IndividualId, Origin};
 use crate::support::random::{FuzzRng, chance, pick, repeats};
 
 /// How likely a parent is crossed.
-const CROSSED: f64 = 0.3;
+const CROSSED: f64 = 0.6;
 /// A child gets one more mutation with this probability, up to so many more.
 const ONE_MORE: f64 = 0.6;
 const MOST_FURTHER_MUTATIONS: usize = 16;
@@ -44,12 +44,15 @@ impl ScriptSource for Offspring {
         };
         // The corpus is empty at first, without block coverage, and while all seeds are slow.
         let is_random = *self == Offspring::Random || (*self == Offspring::Corpus && parents.is_empty());
+        let generated = |rng: &mut FuzzRng| match &state.schedule {
+            Some(schedule) => schedule.any_script(setup, rng),
+            None => Some(setup.fresh.generate(rng)),
+        };
         let parent = |rng: &mut FuzzRng| -> Option<(Script, Option<IndividualId>)> {
             if !is_random {
                 return pick(rng, &parents).map(|it| (it.script.clone(), Some(it.id)));
             }
-            let generated = state.schedule.as_ref().filter(|_| setup.seeds.is_empty() || chance(rng, 0.5));
-            let generated = generated.and_then(|schedule| schedule.any_script(setup, rng));
+            let generated = (setup.seeds.is_empty() || chance(rng, 0.5)).then(|| generated(rng)).flatten();
             Some((generated.or_else(|| Some(pick(rng, setup.seeds)?.1.clone()))?, None))
         };
         for slot in slots {
@@ -57,6 +60,9 @@ impl ScriptSource for Offspring {
                 let (script, first) = parent(rng)?;
                 let guest = chance(rng, CROSSED).then(|| parent(rng)).flatten();
                 let crossed = guest.and_then(|(guest, id)| Some((spliced(&script, &guest, rng)?, id)));
+                // A swarm keeps to one logic, which a received term may leave.
+                let crossed =
+                    crossed.filter(|(it, _)| setup.config.is_scheduled() || setup.fragment.admits(it).is_ok());
                 let is_crossed = crossed.is_some();
                 let (mut script, second) = crossed.unwrap_or((script, None));
                 let count = usize::from(!is_crossed) + repeats(rng, ONE_MORE, MOST_FURTHER_MUTATIONS);
@@ -91,6 +97,7 @@ fn mutate(script: &mut Script, count: usize, setup: &Setup<'_>, rng: &mut FuzzRn
 /// What the script's logic allows, or else one of the theories that the user has asked for; `None` if there is no limit.
 fn limits(script: &Script, setup: &Setup<'_>, rng: &mut FuzzRng) -> Option<Fragment> {
     match script.logic() {
+        _ if !setup.config.is_scheduled() => None,
         Some(logic) if logic.as_str() != parts::LOGIC => parts::limits_of(logic.as_str(), setup.fragment),
         _ if setup.config.generator == parts::ALL => None,
         _ => pick(rng, &parts::of(&setup.config.generator))?.limits(setup.fragment),

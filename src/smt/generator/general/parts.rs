@@ -80,7 +80,7 @@ pub(crate) fn of(generator: &str) -> Vec<&'static Part> {
     PARTS.iter().filter(|part| [ALL, part.name, part.theory].contains(&generator)).collect()
 }
 
-/// Whether a schedule makes all scripts of this generator.
+/// Whether a schedule makes the fresh scripts of this generator.
 pub(crate) fn is_scheduled(generator: &str) -> bool {
     generator == SEEDS || !of(generator).is_empty()
 }

@@ -69,10 +69,12 @@ impl Evaluator<'_> {
     fn decide(&mut self, question: &mut Question<'_>, position: usize) -> Outcome {
         let outcome = self.run(question.body);
         let Some(&(name, sort)) = question.binders.get(position) else { return outcome };
-        if outcome.is_ok() || self.nesting >= DEEPEST_NESTING {
+        if outcome.is_ok() || self.nesting >= DEEPEST_NESTING || self.steps == 0 {
             return outcome;
         }
         let (values, complete) = self.domain(question, name, sort);
+        // Or the domains of several variables would be listed without end.
+        self.steps = self.steps.saturating_sub(values.len() as u64);
         let mut open = (!complete).then_some(Open::Quantifier);
         for value in values {
             if position + 1 == question.binders.len() {
@@ -208,6 +210,12 @@ mod tests {
         ] {
             assert_eq!(&limited(term, Limits { assignments: 4, ..Limits::SMALL }), expected, "{term}");
         }
+    }
+
+    #[test]
+    fn many_variables_of_a_small_sort_end_with_the_steps() {
+        let variables: String = ["a", "b", "c", "d", "e", "f"].map(|it| format!("({it} (_ BitVec 8))")).concat();
+        assert!(limited(&format!("(forall ({variables}) (= (bvadd a f) (bvadd f a)))"), Limits::SMALL).is_err());
     }
 
     #[test]

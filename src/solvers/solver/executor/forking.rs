@@ -13,7 +13,8 @@ const RUNS_BEFORE_SERVER: u32 = 2;
 /// Kinds of run with a server for each lane, and as many without. The least recently used one goes first, but never a server for
 /// a kind without: scripts with random options would leave no server alive. Kinds with breakpoints have as many again.
 const MOST_KINDS: usize = 8;
-/// Servers of all solvers together, for each lane, beyond which none without breakpoints is started: each holds a copy of its solver's code, up to some 70 MB.
+/// Servers of all solvers together, for each lane, beyond which none without breakpoints is started.
+/// Each holds a copy of its solver's code, up to some 70 MB.
 const MOST_SERVERS: usize = 16;
 /// Threads that share a server. A fork takes it for about a tenth of a short run.
 const THREADS_PER_LANE: usize = 8;
