@@ -48,9 +48,14 @@ fn a_run_says_what_it_has_reached_and_resumes_and_replays_exactly() {
     }
     folder.run("report run");
     has(&folder.read("run/report/report.html"), &["Blocks of the target reached so far", "Changed functions reached"]);
+    let missed =
+        changed.iter().find(|row| row["reached"] == "false" && !row["function"].contains(['<', '>', '&', '"', '\'']));
+    for (file, part) in [("report/report.html", &*missed.expect("a function")["function"]), ("summary.md", "blocks")] {
+        has(&folder.read(&format!("run/{file}")), &["not reached: ", part]);
+    }
 
     let next = search.replace("--no-learn", "--known run");
-    folder.run(&format!("{next} --generations 0 --out next"));
+    has(&folder.run(&format!("{next} --generations 0 --out next")), &["from the corpus of --known"]);
     let seeds = rows(&folder, "next/evaluations.csv").into_iter().filter(|it| it["seed_file"].starts_with("corpus-"));
     assert!(seeds.count() > 10 && counts(&folder, "next", "blocks")[0] > blocks[0]);
 }

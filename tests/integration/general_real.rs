@@ -81,7 +81,8 @@ fn a_report_names_the_release_that_is_set_up_at_which_a_script_turns_slow() {
     let limit = option(limit_for("z3@4.15.4", &script("(distinct x (mod x y))"), Duration::from_millis(500)));
     let list =
         folder.json(&format!("triage a.smt2 {solvers} --limit {limit} --confirm-limit {limit} --no-explain --out t"));
-    assert_eq!(list["defects"][0]["cause"]["onset"], serde_json::json!({ "good": "4.16.0", "bad": "5.0.0" }), "{list}");
+    let onset = &list["defects"][0]["cause"]["onset"];
+    assert_eq!([&onset["good"], &onset["bad"]], ["4.16.0", "5.0.0"], "{list}");
     has(&folder.read("t/clusters/001/report.md"), &["version 4.16.0 answers the script and 5.0.0 does not"]);
     has(&folder.read("t/clusters/001/issue.md"), &["Last working version: 4.16.0"]);
 }

@@ -68,8 +68,8 @@ pub(crate) struct Arguments {
     /// A file that describes further solvers
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
     pub(crate) profiles: Option<PathBuf>,
-    /// Stop after this wall time, such as 10m or 24h. It covers search, confirmation, triage and hunt. A run may
-    /// overrun it by 5 s [default: until Ctrl-C]
+    /// Stop after this wall time, such as 10m or 24h. It covers search, confirmation, triage and hunt, but not
+    /// the seconds of set-up before them. A run may overrun it by 5 s [default: until Ctrl-C]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
     pub(crate) budget: Option<Duration>,
     /// Stop once the solver runs that the variant needs have used this CPU time, however busy the machine is

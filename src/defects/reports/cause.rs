@@ -76,12 +76,14 @@ impl CauseReport {
         }
         if let Some(culprit) = &self.culprit {
             let _ = write!(cause, "\n\nBisection: {}.", plain(&culprit.to_string()));
-        } else if let Some(Onset { good, bad, also_bad, .. }) = &self.onset {
+        } else if let Some(Onset { good, bad, also_good, also_bad }) = &self.onset {
             let [good, bad] = [good, bad].map(|version| plain(version.as_str()));
             let _ = write!(cause, "\n\nIn short runs, version {good} answers the script and {bad} does not.");
-            if !also_bad.is_empty() {
-                let earlier: Vec<String> = also_bad.iter().map(|version| plain(version.as_str())).collect();
-                let _ = write!(cause, " It also fails in {}.", earlier.join(", "));
+            for (versions, outcome) in [(also_bad, "fail too"), (also_good, "answer")] {
+                if !versions.is_empty() {
+                    let names: Vec<String> = versions.iter().map(|version| plain(version.as_str())).collect();
+                    let _ = write!(cause, " Earlier versions that {outcome}: {}.", names.join(", "));
+                }
             }
         }
         if !self.cures.is_empty() {

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use super::setup::Setup;
-use super::sources::Bred;
 use crate::defects::known::{self, Numbers, Pattern, PatternError, neutralised};
 use crate::defects::store::{Operators, Signature, without_cause};
 use crate::fuzzing::record::Lesson;
@@ -84,8 +83,14 @@ impl Knowledge {
     }
 
     /// A new script as it is bred: without what is known, nearly always; `None` if it stays as it is.
-    pub(super) fn without(&self, setup: &Setup<'_>, generation: u32, bred: &Bred) -> Option<Script> {
-        let Bred { slot, ref script, ref origin, .. } = *bred;
+    pub(super) fn without(
+        &self,
+        setup: &Setup<'_>,
+        generation: u32,
+        slot: u32,
+        script: &Script,
+        origin: &Origin,
+    ) -> Option<Script> {
         let mut rng = rng_for(setup.config.seed ^ STREAM, generation, slot);
         if !chance(&mut rng, TAKEN_OUT) {
             return None;

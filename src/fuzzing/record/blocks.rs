@@ -6,7 +6,8 @@ use std::path::Path;
 use super::beginning::{read_table, write_table};
 use super::format::{BlocksRow, ChangedRow};
 use crate::fuzzing::search::reach::CodeMap;
-use crate::support::storage::{RecordError, RunDirectory, names, read_json, table};
+use crate::support::number::{grouped, tallied};
+use crate::support::storage::{RecordError, RunDirectory, names, read_json, read_last_row, table};
 
 /// The map within `observations/`.
 const CODE: &str = "code";
@@ -44,4 +45,29 @@ pub(crate) fn write_reach(
 /// The corpus of a run; empty if it has none.
 pub(crate) fn read_corpus(root: &Path) -> Result<CorpusTexts, RecordError> {
     Ok(read_json(&root.join(names::CORPUS))?.unwrap_or_default())
+}
+
+/// What a run has reached of its target's code, in words.
+#[derive(Clone, Debug)]
+pub(crate) struct Reached {
+    pub(crate) code: String,
+    /// The changed functions that it has not, if there was a comparison.
+    pub(crate) missed: Option<String>,
+}
+
+impl Reached {
+    /// `None` until a run with block coverage has stopped.
+    pub(crate) fn read(root: &Path) -> Option<Self> {
+        let last: BlocksRow = read_last_row(&root.join(names::BLOCKS)).ok()??;
+        let CodeMap { file, blocks, functions, changed } = read_code(root).ok()??;
+        let of = |part: u64, all: u64, thing| format!("{} of {}", grouped(&part.to_string(), ','), tallied(all, thing));
+        let (blocks, functions) =
+            (of(last.blocks, blocks, "block"), of(last.functions, functions.len() as u64, "function"));
+        let missed = last.changed_functions.zip(changed).map(|(reached, changed)| {
+            let all = changed.len() as u64;
+            format!("not reached: {}", of(all.saturating_sub(reached), all, "changed function"))
+        });
+        let corpus = tallied(last.corpus, "script");
+        Some(Reached { code: format!("reached in {file}: {blocks}, {functions}; corpus of {corpus}"), missed })
+    }
 }

@@ -4,6 +4,7 @@ mod comparison;
 mod defects;
 mod distinct;
 mod findings;
+mod reach;
 mod rerun;
 mod smt;
 mod table;

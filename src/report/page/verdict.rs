@@ -48,6 +48,8 @@ pub(super) fn write(out: &mut String, study: &Study) {
     }
     if study.compares() {
         write_arms(out, study);
+    } else {
+        study.runs().for_each(|run| super::reach::write(out, run));
     }
 }
 

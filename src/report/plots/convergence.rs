@@ -138,12 +138,9 @@ const REACH: [Quantity; 3] = [
     reach("convergence-functions", "Functions of the target reached so far", "functions [count]", |run| {
         reached(run, |row| Some(row.functions))
     }),
-    reach(
-        "convergence-changed",
-        "Changed functions reached so far",
-        "functions that the reference lacks [count]",
-        |run| reached(run, |row| row.changed_functions),
-    ),
+    reach("convergence-changed", "Changed functions reached so far", "changed functions reached [count]", |run| {
+        reached(run, |row| row.changed_functions)
+    }),
 ];
 
 const fn reach(name: &'static str, title: &'static str, axis: &'static str, of: fn(&Run) -> Steps) -> Quantity {

@@ -12,8 +12,9 @@ use crate::defects::reports::CauseReport;
 use crate::defects::store::views::{CLUSTERS, causes_in};
 use crate::experiments::Discovery;
 use crate::fuzzing::config::{RunConfig, RunOptions};
+use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::{
-    BlocksRow, DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary,
+    BlocksRow, ChangedRow, DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary,
 };
 use crate::fuzzing::record::{
     RecordedDefect, check_ladder, config_of_run, read_defects, read_environment, read_members, read_summary,
@@ -65,6 +66,9 @@ pub struct Run {
     pub(in crate::report) work: BTreeMap<u32, [f64; 2]>,
     /// What it had reached of the target's code after each generation; empty without block coverage.
     pub(in crate::report) blocks: Vec<BlocksRow>,
+    pub(in crate::report) reached: Option<Reached>,
+    /// The changed functions, first those that no script has reached.
+    pub(in crate::report) changed: Vec<ChangedRow>,
     /// All that decided it.
     pub(in crate::report) description: RunConfig,
     /// Whether its defects are those of its triage and not of `defects/`: in experiments, and in formats 1 and 2.
@@ -131,6 +135,8 @@ impl Run {
         Ok(Run {
             work,
             blocks: read_rows(&root.join(names::BLOCKS))?,
+            reached: Reached::read(root),
+            changed: read_rows(&root.join(names::CHANGED))?,
             counts_by_triage,
             causes: causes_in(&if counts_by_triage { triage.join(CLUSTERS) } else { root.join(names::DEFECTS) }),
             root: root.to_owned(),

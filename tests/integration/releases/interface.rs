@@ -80,7 +80,7 @@ fn public_name(path: &str) -> Option<String> {
     let (kind, rest) = match (last("hunt"), last("triage"), &steps[..]) {
         (Some(at), ..) => ("HUNT", &steps[at + 1..]),
         (_, Some(at), _) => ("TRIAGE", &steps[at + 1..]),
-        (.., ["paper" | "confirmed", rest @ ..] | ["searches", "runs", _, _, rest @ ..]) => ("RUN", rest),
+        (.., ["paper" | "confirmed" | "witnessed", rest @ ..] | ["searches", "runs", _, _, rest @ ..]) => ("RUN", rest),
         _ => (steps[0], &steps[1..]),
     };
     let numbered = |step: &&str| match step.find(|character: char| !character.is_ascii_digit()) {

@@ -26,6 +26,7 @@ use crate::smt::generator::general::General;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::{Breakpoints, Interrupt, Limits, inherited_limits_below};
 use crate::solvers::trace;
+use crate::support::number::counted;
 use crate::support::storage::{RunDirectory, names};
 use crate::support::threads::thread_pool;
 
@@ -119,7 +120,12 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     let seeds = config.seeds.as_ref().map(|folder| seeds::read(folder, &accepted, console)).transpose()?;
     let mut seeds = seeds.unwrap_or_default();
     if config.wants_blocks() {
-        seeds.splice(0..0, seeds::of_corpus(&earlier.corpus(&config.generator)?, &accepted));
+        let corpus = seeds::of_corpus(&earlier.corpus(&config.generator)?, &accepted);
+        if !corpus.is_empty() {
+            console
+                .say(&format!("the search begins with {} from the corpus of --known", counted(corpus.len(), "script")));
+        }
+        seeds.splice(0..0, corpus);
     }
     let (notes, lines, environment) = (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));
     let bench = roles.into_bench(&config, jobs)?;

@@ -6,6 +6,7 @@ use super::earlier::Earlier;
 use crate::commands::job::instances::instances_in;
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::store::views::causes_in;
+use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::Summary;
 use crate::report::junit::{Case, Outcome, junit};
 use crate::support::markdown::{code, fenced, plain};
@@ -46,6 +47,10 @@ pub(super) fn write(run: &RunDirectory, summary: &Summary, wrong: &[Defect], ear
         summary.seed,
         summary.stop_reason
     );
+    if let Some(Reached { code, missed }) = Reached::read(root) {
+        let _ = writeln!(page, "\n- {}", plain(&code));
+        page.extend(missed.map(|it| format!("- {it}, see `{}`\n", names::CHANGED)));
+    }
     let search = if summary.is_final() { Outcome::Passed } else { Outcome::Skipped(summary.stop_reason.clone()) };
     let mut cases = vec![Case { name: "search".to_owned(), outcome: search }];
     for (name, why, file) in failures {

@@ -34,7 +34,7 @@ pub(super) fn read(folder: &Path, fragment: &Fragment, console: &Console) -> any
             Ok(script) => seeds.push((name, script)),
             Err(reason) => {
                 tracing::info!(file = name, reason = format!("{reason:#}"), "not a seed");
-                skipped.push(format!("{name} is not used as a seed: {reason:#}"));
+                skipped.push(format!("{} is not used as a seed: {reason:#}", name.replace("%2F", "/")));
             }
         }
     }

@@ -8,15 +8,15 @@ use crate::commands::job::instances::instances_in;
 use crate::defects::hunt::outcome::names::HELPERS;
 use crate::defects::oracle::suspicion::Suspicion;
 use crate::defects::store::views::{HAS_CAUSE, causes_in};
-use crate::fuzzing::record::blocks::read_code;
-use crate::fuzzing::record::format::{Aftermath, BlocksRow, EvaluationRow, Summary};
+use crate::fuzzing::record::blocks::Reached;
+use crate::fuzzing::record::format::{Aftermath, EvaluationRow, Summary};
 use crate::fuzzing::record::read_config;
 use crate::fuzzing::record::read_records;
 use crate::smt::smtlib::printer::assertions_in_brief;
 use crate::solvers::solver::installed::is_same_file;
-use crate::support::number::{counted, grouped, tallied};
+use crate::support::number::counted;
 use crate::support::shell::quote;
-use crate::support::storage::{each_row, names, read_last_row};
+use crate::support::storage::{each_row, names};
 
 /// Seconds of a run before which a rate would say nothing.
 const LEAST_RATED: f64 = 1.0;
@@ -108,18 +108,9 @@ impl Fuzzed {
 
     /// How much of the target's code the run has reached, and which changed code it has not.
     fn reach(&self) -> Option<Vec<String>> {
-        let last: BlocksRow = read_last_row(&self.root.join(names::BLOCKS)).ok()??;
-        let code = read_code(&self.root).ok()??;
-        let of = |part: u64, all: u64, thing| format!("{} of {}", grouped(&part.to_string(), ','), tallied(all, thing));
-        let (blocks, functions) =
-            (of(last.blocks, code.blocks, "block"), of(last.functions, code.functions.len() as u64, "function"));
-        let reached =
-            format!("reached in {}: {blocks}, {functions}; corpus of {}", code.file, tallied(last.corpus, "script"));
-        let changed = last.changed_functions.zip(code.changed).map(|(reached, changed)| {
-            let (all, file) = (changed.len() as u64, self.root.join(names::CHANGED));
-            format!("not reached: {}, see {}", of(all.saturating_sub(reached), all, "changed function"), file.display())
-        });
-        Some([reached].into_iter().chain(changed).collect())
+        let Reached { code, missed } = Reached::read(&self.root)?;
+        let missed = missed.map(|it| format!("{it}, see {}", self.root.join(names::CHANGED).display()));
+        Some([code].into_iter().chain(missed).collect())
     }
 
     /// A warning if fewer than one script in fifty gave the target real work.
