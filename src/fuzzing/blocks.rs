@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, ensure};
 use rustc_hash::FxHashSet;
 
-use crate::defects::explain::readable;
+use crate::defects::explain::function_of;
 use crate::fuzzing::search::reach::CodeMap;
 use crate::solvers::coverage::code::{Code, Function};
 use crate::solvers::solver::answer::Answer;
@@ -55,7 +55,7 @@ fn code_of(solver: &Solver, interrupt: &Interrupt) -> anyhow::Result<(PathBuf, C
 /// The functions whose instructions `other` has nowhere. Names are not compared, so this works on stripped files too.
 fn changed(functions: &[&Function], other: &Code) -> BTreeMap<u32, String> {
     let known: FxHashSet<u64> = other.functions.iter().map(|it| it.hash).collect();
-    let name = |function: &Function| readable(function.symbol.split('.').next().unwrap_or_default());
+    let name = |function: &Function| function_of(&function.symbol);
     functions.iter().filter(|it| !known.contains(&it.hash)).map(|it| (it.addresses.start, name(it))).collect()
 }
 

@@ -23,7 +23,7 @@ pub use fit::{Fit, Form, Law};
 pub use growth::{Along, Growth, Measured, Point, Scaling};
 pub use hot::{Hot, RunTotals, hot};
 pub(crate) use location::{FLAME_GRAPH, Location, are_versions};
-pub(crate) use names::readable;
+pub(crate) use names::{function_of, readable};
 pub use rank::{HotFunction, HotLine, Ranking};
 pub(crate) use sampler::Sampler;
 #[doc(hidden)]

@@ -9,6 +9,11 @@ pub(crate) fn readable(linker_name: &str) -> String {
     name.unwrap_or_else(|| linker_name.to_owned())
 }
 
+/// The name of the function of which a symbol such as `f.cold` or `f.isra.0` is a part or a copy.
+pub(crate) fn function_of(symbol: &str) -> String {
+    readable(symbol.split_once('.').map_or(symbol, |(function, _)| function))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -17,7 +22,7 @@ mod tests {
     fn cpp_names_lose_their_parameters_and_others_stay() {
         assert_eq!(readable("_ZN3smt10theory_str14init_search_ehEv"), "smt::theory_str::init_search_eh");
         assert_eq!(readable("_ZNK6vectorIiLb0EjE4sizeEv"), "vector<int, false, unsigned int>::size");
-        assert_eq!(readable("main"), "main");
+        assert_eq!([readable("main"), function_of("main.isra.0")], ["main"; 2]);
         assert_eq!(readable("_Znonsense"), "_Znonsense");
     }
 }

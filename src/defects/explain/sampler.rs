@@ -12,7 +12,7 @@ use nix::fcntl::{FcntlArg, OFlag, fcntl};
 use nix::sys::memfd::{MFdFlags, memfd_create};
 use object::{Object, ObjectSymbol, SymbolKind};
 
-use super::names::readable;
+use super::names::function_of;
 use super::stacks::Stacks;
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::Meter;
@@ -129,8 +129,7 @@ impl Functions {
     fn at(&mut self, address: u64) -> Option<String> {
         let index = self.symbols.partition_point(|(start, ..)| *start <= address).checked_sub(1)?;
         let (start, size, name) = &self.symbols[index];
-        // The compiler's copies and parts of a function, such as `f.cold`, count as the function.
-        let demangle = || readable(name.split('.').next().unwrap_or(name));
+        let demangle = || function_of(name);
         (address - start < *size).then(|| self.demangled.entry(index).or_insert_with(demangle).clone())
     }
 }

@@ -96,7 +96,10 @@ fn remove_what_is_known(generation: &mut Generation<'_>) {
     for mut each in std::mem::take(&mut generation.bred) {
         // Outside of strings a theory has few operators, and without one of them it is another theory.
         let stays = state.schedule.is_some() && each.operator != STRINGS;
-        if !stays && let Some(script) = state.knowledge.without(setup, number, each.slot, &each.script, &each.origin) {
+        // The user's seeds are run with all their operators.
+        let keeps_operators = number == 0 || matches!(each.origin, Origin::Seed(_));
+        if !stays && let Some(script) = state.knowledge.without(setup, number, each.slot, &each.script, keeps_operators)
+        {
             each.fingerprint = canonical_hash(&script);
             each.script = script;
             if state.schedule.is_none() {

@@ -8,7 +8,6 @@ use crate::defects::store::{Operators, Signature, without_cause};
 use crate::fuzzing::record::Lesson;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Origin;
 use crate::support::random::{chance, rng_for};
 
 /// How likely a known pattern is taken out of a new script: some are left, for defects that need it beside something else.
@@ -89,7 +88,7 @@ impl Knowledge {
         generation: u32,
         slot: u32,
         script: &Script,
-        origin: &Origin,
+        keeps_operators: bool,
     ) -> Option<Script> {
         let mut rng = rng_for(setup.config.seed ^ STREAM, generation, slot);
         if !chance(&mut rng, TAKEN_OUT) {
@@ -97,8 +96,7 @@ impl Knowledge {
         }
         let numbers = if chance(&mut rng, RESEMBLANCES) { Numbers::Any } else { Numbers::Same };
         let without = neutralised(script, &self.patterns, numbers).map(|(without, _)| without);
-        // The user's seeds are run with all their operators.
-        let avoided = if generation == 0 || matches!(origin, Origin::Seed(_)) { &[] } else { &self.avoided[..] };
+        let avoided = if keeps_operators { &[] } else { &self.avoided[..] };
         let without = without_cause(without.as_ref().unwrap_or(script), avoided).or(without)?;
         setup.fragment.admits(&without).is_ok().then_some(without)
     }

@@ -40,14 +40,12 @@ impl Axes {
         let mut begun = study.runs().filter(|run| !run.members.is_empty());
         if begun.all(|run| run.evaluations.iter().any(|row| row.lines_covered.is_some())) {
             Axes::TimeAndLines
-        } else if study.runs().any(|run| run.work.is_empty()) {
-            Axes::Time
-        } else if study.runs().all(has_reward) {
+        } else if study.runs().all(|run| !run.work.is_empty() && has_reward(run)) {
             Axes::WorkAndBlocks
-        } else if study.runs().any(has_reward) {
-            Axes::Time
-        } else {
+        } else if study.runs().all(|run| !run.work.is_empty() && !has_reward(run)) {
             Axes::WorkAndCounters
+        } else {
+            Axes::Time
         }
     }
 

@@ -12,6 +12,15 @@ use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{Head, TermId, Terms};
 
+/// Sets the logic `ALL`; `HO_ALL` where functions are values.
+pub(super) fn widen_logic(commands: &mut [Command]) {
+    for command in commands {
+        if let Command::SetLogic(name) = command {
+            *name = Symbol::new(if name.as_str().starts_with("HO_") { "HO_ALL" } else { "ALL" });
+        }
+    }
+}
+
 /// The symbols at the heads of the terms of a script's commands: variables, functions, and unknown identifiers.
 pub fn used_symbols(script: &Script) -> FxHashSet<Symbol> {
     symbols_under(script, script.commands.iter().flat_map(Command::terms))

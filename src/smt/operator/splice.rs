@@ -1,7 +1,7 @@
 //! Crossover for scripts of any theory: one script takes a term, the assertions or the settings of another.
 
 use super::crossover::conjoined;
-use super::declarations::{assertion_point, tidy};
+use super::declarations::{assertion_point, tidy, widen_logic};
 use super::mutation::{has_own_sort, is_free_place, is_movable};
 use super::position::Occurrences;
 use super::seed::remove_annotations;
@@ -9,7 +9,6 @@ use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{TermId, Terms};
 use crate::support::random::{FuzzRng, chance, pick};
 
@@ -30,10 +29,8 @@ pub(crate) fn spliced(home: &Script, guest: &Script, rng: &mut FuzzRng) -> Optio
     if !chance(rng, ASSERTIONS) {
         graft(&mut child, received, rng)?;
     }
-    for command in child.commands.iter_mut().filter(|_| home.logic() != guest.logic()) {
-        if let Command::SetLogic(logic) = command {
-            *logic = Symbol::new(if logic.as_str().starts_with("HO_") { "HO_ALL" } else { "ALL" });
-        }
+    if home.logic() != guest.logic() {
+        widen_logic(&mut child.commands);
     }
     reads_back(&child).then_some(child)
 }

@@ -16,7 +16,6 @@ use crate::smt::operator::declarations::assertion_indices;
 use crate::smt::operator::normal::{OPENINGS, opened};
 use crate::smt::operator::objectives::with_defined_objectives;
 use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::runtime::ran_out;
 use crate::support::note;
 
 /// Checks that one candidate may take to drop assertions. A reduction does the rest.
@@ -39,8 +38,7 @@ pub(super) fn is_answered_after_all(
     if entry.found.individual.is_none() {
         return Ok(false);
     }
-    let run = slow.screen_target(script, None, slow.settings.limit, work.interrupt)?;
-    Ok(run.answer.is_solved() && !ran_out(&run, slow.settings.limit))
+    Ok(slow.screen_target(script, None, slow.settings.limit, work.interrupt)?.answer.is_solved())
 }
 
 impl Session {

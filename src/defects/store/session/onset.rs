@@ -19,19 +19,18 @@ impl Session {
             work.meter.add(&timed, false);
             Ok(timed)
         };
-        let answers = |timed: &Timed| timed.answer.is_solved() && !ran_out(timed, question.limit);
         let (mut answering, mut failing) = (Vec::new(), Vec::new());
         // Halving would miss a release that fails between two that answer.
         for release in &self.between {
             let (timed, version) = (run(release)?, release.solver().version.clone());
             // A refusal tells nothing, and neither does an `unknown` on a slow script.
-            if answers(&timed) {
+            if timed.answer.is_solved() {
                 answering.push(version);
             } else if ran_out(&timed, question.limit) || (work.gives_up && !timed.answer.is_refusal()) {
                 failing.push(version);
             }
         }
-        if answering.is_empty() && answers(&run(&InstalledProver::new(reference.clone()))?) {
+        if answering.is_empty() && run(&InstalledProver::new(reference.clone()))?.answer.is_solved() {
             answering.push(reference.version.clone());
         }
         Ok(answering.pop().map(|good| {

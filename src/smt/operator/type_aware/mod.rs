@@ -19,13 +19,13 @@ use scope::Scope;
 pub use seed::Seed;
 
 use super::Context;
+use super::declarations::widen_logic;
 use super::mutation::{MutationResult, Mutator, is_free_place};
 use super::position::{Occurrences, Position};
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::operator_set::OperatorSet;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{Head, Parts, TermId, Terms};
 use crate::support::random::{FuzzRng, chance, pick};
 
@@ -210,15 +210,12 @@ impl<'a> Chain<'a> {
         true
     }
 
-    /// Sets the logic `ALL` if the script is outside that of the seed; `HO_ALL` where functions are values.
+    /// Sets the logic `ALL` if the script is outside that of the seed.
     fn settle_logic(&mut self) {
         if self.logic.is_some_and(|logic| logic.admits(&self.script).is_err()) {
             self.logic = None;
-            for command in self.script.commands.iter_mut().chain(&mut self.seed) {
-                if let Command::SetLogic(name) = command {
-                    *name = Symbol::new(if name.as_str().starts_with("HO_") { "HO_ALL" } else { "ALL" });
-                }
-            }
+            widen_logic(&mut self.script.commands);
+            widen_logic(&mut self.seed);
         }
     }
 }
