@@ -16,17 +16,17 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from releases import answers, call, since
+
 SEEDS = range(5)
 BUDGET = "10m"
 COMPARED = ["fresh", "work"]
 ABLATIONS = ["work-no-difference", "work-no-coverage", "work-no-complexity", "work-no-crowding"]
 # Each is a target and its reference. The search was not tuned on the old ones.
 NEWEST = [("z3@5.5.0", "z3@5.4.2"), ("cvc5@1.4.2", "cvc5@1.4.1")]
-OLD = [("z3@4.12.2", "z3@4.11.2"), ("z3@4.14.1", "z3@4.13.0"), ("cvc5@1.3.0", "cvc5@1.2.0")]
-LATER = {
-    "z3": "4.12.3 4.12.6 4.13.0 4.13.4 4.14.1 4.15.0 4.15.4 4.16.0 5.0.0 5.1.0 5.3.0 5.4.2 5.5.0",
-    "cvc5": "1.3.1 1.3.2 1.3.4 1.4.0 1.4.2",
-}
+OLD = [("z3@4.8.10", "z3@4.8.9"), ("z3@4.11.0", "z3@4.10.2"), ("cvc5@1.3.0", "cvc5@1.2.1")]
+# Three times what the reference of a defect may take.
+CURED_WITHIN = "300ms"
 
 
 @dataclass(frozen=True)
@@ -40,10 +40,6 @@ class Run:
     @property
     def folder(self) -> Path:
         return Path("runs/searches", self.part, f"{self.target}-{self.variant}-{self.seed}")
-
-
-def call(program: str, *arguments: str) -> Any:
-    return json.loads(subprocess.run([program, *arguments, "--json", "-q"], stdout=subprocess.PIPE, check=True).stdout)
 
 
 def table(path: Path) -> list[dict[str, str]]:
@@ -64,21 +60,12 @@ def search(program: str, run: Run, suites: str) -> Any:
     return call(program, *common, *options, f"--out={run.folder}")
 
 
-def later_releases(target: str) -> list[str]:
-    solver, version = target.split("@")
-    numbers = [int(it) for it in version.split(".")]
-    return [f"{solver}@{it}" for it in LATER[solver].split() if [int(part) for part in it.split(".")] > numbers]
-
-
-def curing_releases(program: str, run: Run, defects: list[Path]) -> int:
-    """How many different releases are the first to answer one of the defects."""
-    releases = later_releases(run.target)
-    if not defects or not releases:
-        return 0
-    solvers = [f"--solver={it}" for it in releases]
-    rows = call(program, "matrix", *map(str, defects), "--limit=1s", "--jobs=1", *solvers)["rows"]
-    verdicts = [[cell["verdict"] for cell in row["cells"]] for row in rows]
-    return len({it.index("answers") for it in verdicts if "answers" in it})
+def first_cure(program: str, target: str, defect: Path) -> str | None:
+    """The first later release that answers, if the newest one does."""
+    later = since(target)[1:]
+    if not answers(program, defect, later[-1], CURED_WITHIN):
+        return None
+    return next((it for it in later if answers(program, defect, it, CURED_WITHIN)), later[-1])
 
 
 def measure(program: str, run: Run, suites: str) -> dict[str, object]:
@@ -88,9 +75,14 @@ def measure(program: str, run: Run, suites: str) -> dict[str, object]:
         defects = sorted(run.folder.glob("defects/*/reduced.smt2"))
         row = {"target": run.target, "variant": run.variant, "seed": run.seed}
         row |= {"scripts": summary["evaluations"], "candidates": summary["candidates"]}
-        row["blocks"] = table(run.folder / "blocks.csv")[-1]["blocks"]
-        if run.part != "blocks":
-            row |= {"causes": len(defects), "curing_releases": curing_releases(program, run, defects)}
+        blocks = table(run.folder / "blocks.csv")
+        row["blocks"] = blocks[-1]["blocks"]
+        if run.part == "blocks":
+            last_seed = [it for it in table(run.folder / "evaluations.csv") if it["origin"] == "seed"][-1]
+            row["blocks_of_seeds"] = blocks[int(last_seed["generation"])]["blocks"]
+        else:
+            cures = {first_cure(program, run.target, it) for it in defects} - {None}
+            row |= {"causes": len(defects), "curing_releases": len(cures)}
         kept.write_text(json.dumps(row))
     return dict(json.loads(kept.read_text()))
 
@@ -100,7 +92,7 @@ def main() -> None:
         sys.exit(__doc__)
     program, part, suites = sys.argv[1:4]
     pairs, variants = {"blocks": (NEWEST, COMPARED), "causes": (OLD, COMPARED), "parts": (OLD[:1], ABLATIONS)}[part]
-    solvers = {it for pair in pairs for it in (*pair, *later_releases(pair[0]))}
+    solvers = {it for pair in pairs for it in (*pair, *since(pair[0]))}
     subprocess.run([program, "setup", *sorted(solvers)], stdout=subprocess.DEVNULL, check=True)
     runs = [Run(part, *pair, variant, seed) for seed in SEEDS for pair in pairs for variant in variants]
     rows = []

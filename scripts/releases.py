@@ -1,0 +1,29 @@
+"""What the measurement scripts share: the releases that `setup` can get, and which of them answer a script."""
+
+import json
+import subprocess
+from pathlib import Path
+from typing import Any
+
+RELEASES = {
+    "z3": """4.8.9 4.8.10 4.8.11 4.8.12 4.8.13 4.8.14 4.8.15 4.8.16 4.8.17 4.9.0 4.9.1 4.10.0 4.10.1 4.10.2 4.11.0 4.11.1
+        4.11.2 4.12.0 4.12.1 4.12.2 4.12.3 4.12.4 4.12.5 4.12.6 4.13.0 4.13.1 4.13.2 4.13.3 4.13.4 4.14.0 4.14.1 4.15.0
+        4.15.1 4.15.3 4.15.4 4.15.8 4.16.0 5.0.0 5.1.0 5.3.0 5.3.1 5.3.2 5.3.3 5.4.0 5.4.1 5.4.2 5.5.0""",
+    "cvc5": "1.2.1 1.3.0 1.3.1 1.3.2 1.3.3 1.3.4 1.4.0 1.4.1 1.4.2",
+}
+
+
+def call(program: str, *arguments: str) -> Any:
+    return json.loads(subprocess.run([program, *arguments, "--json", "-q"], stdout=subprocess.PIPE, check=True).stdout)
+
+
+def since(release: str) -> list[str]:
+    """This release, such as `z3@5.0.0`, and all later ones."""
+    solver, version = release.split("@")
+    versions = RELEASES[solver].split()
+    return [f"{solver}@{it}" for it in versions[versions.index(version) :]]
+
+
+def answers(program: str, script: Path, release: str, limit: str) -> bool:
+    matrix = call(program, "matrix", str(script), f"--solver={release}", f"--limit={limit}")
+    return bool(matrix["rows"][0]["cells"][0]["verdict"] == "answers")
