@@ -9,6 +9,7 @@ use crate::fuzzing::blocks;
 use crate::fuzzing::campaign::{Examiner, Source};
 use crate::fuzzing::config::{RunConfig, Screening};
 use crate::fuzzing::screen::{Account, Ladder, Rungs};
+use crate::fuzzing::search::Variant;
 use crate::fuzzing::search::reach::CodeMap;
 use crate::fuzzing::vocabulary::Answers;
 use crate::smt::generator::general::{General, parts};
@@ -36,6 +37,8 @@ pub(crate) struct Bench {
     pub(crate) breakpoints: Option<Breakpoints>,
     /// Those may look at the counters.
     has_added_objectives: bool,
+    /// Whether the search has a use for the reference's work.
+    follows_difference: bool,
 }
 
 impl Bench {
@@ -74,6 +77,7 @@ impl Bench {
             account: Account::default(),
             breakpoints: None,
             has_added_objectives: !config.added.objectives.is_empty(),
+            follows_difference: config.variant != Variant::WorkNoDifference,
         })
     }
 
@@ -212,13 +216,14 @@ impl Evaluate for Bench {
         let Some(screening) = self.screening else { return self.evaluator.screen(individual, is_known, interrupt) };
         let (target, references) =
             (self.session.target.screening(interrupt).solver(), self.session.references.screening(interrupt));
+        let reads_counters = screening.compares_work && (self.breakpoints.is_none() || self.has_added_objectives);
         Ladder {
             target,
             references,
             rungs: screening.ladder,
             has_versions: screening.unknown_counts,
-            compares_work: screening.compares_work,
-            reads_counters: screening.compares_work && (self.breakpoints.is_none() || self.has_added_objectives),
+            compares_work: reads_counters || (screening.compares_work && self.follows_difference),
+            reads_counters,
             account: &self.account,
             breakpoints: self.breakpoints.as_ref(),
             observe: &self.evaluator.observe,

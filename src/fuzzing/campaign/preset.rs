@@ -36,9 +36,7 @@ impl<'a> Preset<'a> {
     pub(super) fn of(setup: &Setup<'a>) -> Self {
         let Setup { config, extensions, .. } = *setup;
         let mut preset = of_variant(config);
-        if config.wants_blocks() {
-            preset.sources = evolving_sources(config);
-        } else if config.is_scheduled() {
+        if config.is_scheduled() && !config.variant.is_work() && config.variant != Variant::Fresh {
             preset.sources = diverse_sources(setup);
         }
         let slots = config.population.div_ceil(MEMBERS_PER_ADDED_SLOT);
@@ -60,7 +58,7 @@ fn evolving_sources<'a>(config: &RunConfig) -> Sources<'a> {
     let mut sources: Sources<'a> = vec![
         (&Seeds, size.saturating_mul(SEEDS_PER_MEMBER)),
         (&FEW_PROBES, MOST_PROBES),
-        (if config.is_scheduled() { &Theories } else { &Immigrants }, size.div_ceil(2)),
+        if config.is_scheduled() { (&Theories, size) } else { (&Immigrants, size.div_ceil(2)) },
         (if has_corpus { &Offspring::Corpus } else { &Offspring::Random }, size),
         (if variant.is_work() { &Offspring::Population } else { &Offspring::Random }, size.div_ceil(4)),
     ];
@@ -107,6 +105,7 @@ fn of_variant<'a>(config: &RunConfig) -> Preset<'a> {
         Variant::WorkNoCrowding => {
             Preset { scheduler: &Lineages { survival: Nsga2(Crowded::Never), ..LINEAGES }, ..work(config) }
         }
+        Variant::Fresh if config.is_scheduled() => Preset { sources: evolving_sources(config), ..only(&Fresh, size) },
         Variant::Fresh => only(&Fresh, size),
         Variant::Smallest => only(&Smallest, size),
     }
@@ -142,7 +141,12 @@ fn diverse<'a>(config: &RunConfig) -> Preset<'a> {
 }
 
 fn work<'a>(config: &RunConfig) -> Preset<'a> {
-    Preset { feedbacks: vec![WORK_DIFFERENCE, COVERAGE, SIMPLICITY], scheduler: &LINEAGES, ..paper(config) }
+    Preset {
+        sources: evolving_sources(config),
+        feedbacks: vec![WORK_DIFFERENCE, COVERAGE, SIMPLICITY],
+        scheduler: &LINEAGES,
+        beginners: config.population,
+    }
 }
 
 /// A control without feedback to its source: the scheduler only chooses the result set.

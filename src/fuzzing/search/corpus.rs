@@ -75,12 +75,15 @@ impl Corpus {
     }
 
     /// So many parents. A script's chance is its rare blocks per second of solver time: where few scripts have been, most is
-    /// left to find. Its offspring make those blocks common, so the search moves on to what they have found.
+    /// left to find. Its offspring make those blocks common, so the search moves on to what they have found. The chance falls
+    /// with the root of its complexity, because large offspring are seldom candidates, and take long to reduce.
     pub(crate) fn parents(&self, count: usize, rng: &mut FuzzRng) -> Vec<u32> {
         let newest = self.entries.keys().next_back().copied().unwrap_or(0);
-        let age = |id: u32| (1.0 + f64::from(newest - id) / AGEING).sqrt();
-        let weights = self.entries.iter().map(|(&id, it)| (it.rare as f64 + LEAST_WEIGHT) / it.seconds / age(id));
-        let Ok(distribution) = WeightedIndex::new(weights) else { return Vec::new() };
+        let weight = |(&id, it): (&u32, &Entry)| {
+            let age = 1.0 + f64::from(newest - id) / AGEING;
+            (it.rare as f64 + LEAST_WEIGHT) / it.seconds / (age * it.complexity.max(1) as f64).sqrt()
+        };
+        let Ok(distribution) = WeightedIndex::new(self.entries.iter().map(weight)) else { return Vec::new() };
         let ids: Vec<u32> = self.entries.keys().copied().collect();
         (0..count).map(|_| ids[distribution.sample(rng)]).collect()
     }
@@ -109,14 +112,16 @@ mod tests {
     }
 
     #[test]
-    fn parents_hold_many_rare_blocks_and_have_cost_little() {
+    fn parents_are_simple_hold_many_rare_blocks_and_have_cost_little() {
         let mut corpus = Corpus::default();
         assert!(corpus.parents(3, &mut rng_for(0, 0, 0)).is_empty());
         (0..4).for_each(|id| corpus.offer(id, 1, 0.0, &[id], |block| if block == 1 { 1 } else { 10 }));
+        corpus.offer(4, 10_000, 0.0, &[4], |_| 10);
         corpus.charge(2, 1.0);
         corpus.note_common(3, 10);
         let parents = corpus.parents(1000, &mut rng_for(0, 0, 0));
-        let [rich, plain, costly, spent] = [0, 1, 2, 3].map(|id| parents.iter().filter(|&&it| it == id).count());
-        assert!(rich > 830 && plain > 50 && costly < 25 && spent < 25, "{rich} {plain} {costly} {spent}");
+        let counts = [0, 1, 2, 3, 4].map(|id| parents.iter().filter(|&&it| it == id).count());
+        let [rich, plain, costly, spent, large] = counts;
+        assert!(rich > 820 && plain > 50 && costly < 25 && spent < 25 && large < 25, "{counts:?}");
     }
 }

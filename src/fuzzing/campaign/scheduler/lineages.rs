@@ -21,13 +21,15 @@ const MOST_FRUITLESS: u32 = 24;
 const SLOW_CHILD: u32 = 8;
 /// Slow scripts have no offspring, but the newest fill up to one part in so many of the population, which is the run's result.
 const SLOW_ONE_IN: u32 = 4;
+/// Below this work ratio, a parent's slow offspring are mostly slow for the reference too.
+const LEAST_RATIO: f64 = 2.0;
 /// Work ratio, coverage and complexity.
 const OWN_FEEDBACKS: usize = 3;
 
 #[derive(Debug)]
 pub(in crate::fuzzing::campaign) struct Lineages {
     pub(in crate::fuzzing::campaign) survival: Nsga2,
-    /// Whether a script on which both solvers do the same work has no offspring. Between two builds, it misses the changed code.
+    /// Whether only a script on which the target does clearly more work has offspring.
     pub(in crate::fuzzing::campaign) needs_difference: bool,
     /// Whether merit is divided by complexity. Any script becomes costly if it grows, but those are answered in the end.
     pub(in crate::fuzzing::campaign) per_complexity: bool,
@@ -35,7 +37,7 @@ pub(in crate::fuzzing::campaign) struct Lineages {
 
 impl Lineages {
     fn may_breed(&self, known: &Known, fruitless: u32, state: &State) -> bool {
-        let differs = known.behaviour.work.is_some_and(|[target, reference]| target != reference);
+        let differs = known.behaviour.work_ratio() >= LEAST_RATIO;
         fruitless < MOST_FRUITLESS
             && known.evaluated.observation.target.answer.is_solved()
             && (differs || !self.needs_difference || state.has_added_objectives())
