@@ -75,7 +75,7 @@ fn the_term_of_an_objective_is_reduced_and_only_z3_gets_its_test() {
 fn a_report_names_the_release_that_is_set_up_at_which_a_script_turns_slow() {
     let script =
         |formula| format!("(declare-const x Int)(declare-const y Int)(assert {formula})(maximize x)(check-sat)");
-    let folder = Folder::new("", &["z3@4.15.4", "z3@4.16.0", "z3@5.0.0"]);
+    let folder = Folder::new("", &["z3@4.15.4", "z3@4.15.8", "z3@4.16.0", "z3@5.0.0"]);
     folder.write("a.smt2", script("(distinct x (mod x y))"));
     let solvers = "--target z3@5.0.0 --reference z3@4.15.4";
     let limit = option(limit_for("z3@4.15.4", &script("(distinct x (mod x y))"), Duration::from_millis(500)));
@@ -83,6 +83,8 @@ fn a_report_names_the_release_that_is_set_up_at_which_a_script_turns_slow() {
         folder.json(&format!("triage a.smt2 {solvers} --limit {limit} --confirm-limit {limit} --no-explain --out t"));
     let onset = &list["defects"][0]["cause"]["onset"];
     assert_eq!([&onset["good"], &onset["bad"]], ["4.16.0", "5.0.0"], "{list}");
+    // A machine may have set up further releases.
+    assert!(onset["also_good"].as_array().is_some_and(|it| it.contains(&"4.15.8".into())), "{list}");
     has(&folder.read("t/clusters/001/report.md"), &["version 4.16.0 answers the script and 5.0.0 does not"]);
     has(&folder.read("t/clusters/001/issue.md"), &["Last working version: 4.16.0"]);
 }
