@@ -5,6 +5,7 @@
 
 SUITES is a folder with the tests of Z3 and cvc5; only `blocks` reads it. JOBS runs go side by side, 2 by default. Runs
 are kept in runs/searches, and an interrupted one goes on. Each finished run gets a row in results/searches/PART.csv.
+Remove runs/searches before you measure another build. `parts` compares with the runs of `work` in `causes`.
 """
 
 import csv
@@ -61,11 +62,13 @@ def search(program: str, run: Run, suites: str) -> Any:
 
 
 def first_cure(program: str, target: str, defect: Path) -> str | None:
-    """The first later release that answers, if the newest one does."""
-    later = since(target)[1:]
-    if not answers(program, defect, later[-1], CURED_WITHIN):
-        return None
-    return next((it for it in later if answers(program, defect, it, CURED_WITHIN)), later[-1])
+    """The first of three later releases in a row that answer. A single one may be lucky."""
+    in_a_row: list[str] = []
+    for release in since(target)[1:]:
+        in_a_row = [*in_a_row, release] if answers(program, defect, release, CURED_WITHIN) else []
+        if len(in_a_row) == 3:
+            break
+    return in_a_row[0] if in_a_row else None
 
 
 def measure(program: str, run: Run, suites: str) -> dict[str, object]:
@@ -74,15 +77,17 @@ def measure(program: str, run: Run, suites: str) -> dict[str, object]:
         summary = search(program, run, suites)
         defects = sorted(run.folder.glob("defects/*/reduced.smt2"))
         row = {"target": run.target, "variant": run.variant, "seed": run.seed}
-        row |= {"scripts": summary["evaluations"], "candidates": summary["candidates"]}
+        row["scripts"] = summary["evaluations"]
         blocks = table(run.folder / "blocks.csv")
         row["blocks"] = blocks[-1]["blocks"]
         if run.part == "blocks":
             last_seed = [it for it in table(run.folder / "evaluations.csv") if it["origin"] == "seed"][-1]
             row["blocks_of_seeds"] = blocks[int(last_seed["generation"])]["blocks"]
         else:
-            cures = {first_cure(program, run.target, it) for it in defects} - {None}
-            row |= {"causes": len(defects), "curing_releases": len(cures)}
+            row["causes"] = len(defects)
+        if run.part == "causes":
+            cures = [first_cure(program, run.target, it) for it in defects]
+            row |= {"uncured": cures.count(None), "curing_releases": len(set(cures) - {None})}
         kept.write_text(json.dumps(row))
     return dict(json.loads(kept.read_text()))
 
