@@ -253,6 +253,11 @@ impl RunConfig {
         self.screening.is_some_and(|it| it.scheduled)
     }
 
+    /// Whether it has a ladder, and its reference is another version of the target.
+    pub(crate) fn has_versions(&self) -> bool {
+        self.screening.is_some_and(|it| it.unknown_counts)
+    }
+
     /// Whether it measures block coverage, if the target allows that.
     pub(crate) fn wants_blocks(&self) -> bool {
         self.variant.is_work() || (self.variant == Variant::Fresh && parts::is_scheduled(&self.generator))

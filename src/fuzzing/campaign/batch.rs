@@ -174,7 +174,7 @@ impl Campaign<'_> {
         let (spent, answered_by) = (self.clock.spent(), climbed.reference);
         self.recorder.climbed(evaluated, climbed, &row, spent)?;
         let (config, observed) = (self.setup.config, &evaluated.observation);
-        let gives_up = config.screening.is_some_and(|it| it.unknown_counts)
+        let gives_up = config.has_versions()
             && candidate(&observed.target, &observed.reference, config.limit) == Some(Failing::GivesUp)
             // An option or a tactic may take away the procedure that would decide the script.
             && !Need::all_of(&evaluated.individual.script).iter().any(|it| matches!(it, Need::Option(_) | Need::Tactic(_)));

@@ -63,6 +63,11 @@ impl Exploration {
         });
     }
 
+    /// Whether the run has block coverage. That is known from its first evaluation on.
+    pub(super) fn has_blocks(&self) -> bool {
+        !self.history.is_empty()
+    }
+
     pub(super) fn is_in_corpus(&self, id: u32) -> bool {
         self.corpus.contains(id)
     }

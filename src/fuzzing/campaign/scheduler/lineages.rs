@@ -8,6 +8,7 @@ use crate::fuzzing::campaign::population::{Contender, Known};
 use crate::fuzzing::campaign::state::State;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::search::nsga2::Ranked;
+use crate::solvers::evaluate::behaviour::Behaviour;
 use crate::support::random::{FuzzRng, below, pick};
 
 /// A source makes at most so many scripts for each member that may have offspring.
@@ -29,15 +30,16 @@ const OWN_FEEDBACKS: usize = 3;
 #[derive(Debug)]
 pub(in crate::fuzzing::campaign) struct Lineages {
     pub(in crate::fuzzing::campaign) survival: Nsga2,
-    /// Whether only a script on which the target does clearly more work has offspring.
+    /// Whether only a script on which the solvers' work differs has offspring.
     pub(in crate::fuzzing::campaign) needs_difference: bool,
     /// Whether merit is divided by complexity. Any script becomes costly if it grows, but those are answered in the end.
     pub(in crate::fuzzing::campaign) per_complexity: bool,
 }
 
 impl Lineages {
-    fn may_breed(&self, known: &Known, fruitless: u32, state: &State) -> bool {
-        let differs = known.behaviour.work_ratio() >= LEAST_RATIO;
+    fn may_breed(&self, known: &Known, fruitless: u32, state: &State, config: &RunConfig) -> bool {
+        // Only two versions count in the same units. Without blocks, a small difference is the only sign of changed code.
+        let differs = differs(&known.behaviour, config.has_versions() && state.exploration.has_blocks());
         fruitless < MOST_FRUITLESS
             && known.evaluated.observation.target.answer.is_solved()
             && (differs || !self.needs_difference || state.has_added_objectives())
@@ -52,11 +54,16 @@ impl Lineages {
     }
 }
 
+fn differs(behaviour: &Behaviour, clearly: bool) -> bool {
+    behaviour.work.is_some_and(|[target, reference]| target != reference)
+        && (!clearly || behaviour.work_ratio() >= LEAST_RATIO)
+}
+
 impl Scheduler for Lineages {
     fn parents(&self, state: &State, config: &RunConfig, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
         let mut active = Vec::new();
         for (index, it) in state.population.iter().enumerate() {
-            if self.may_breed(&it.known, it.fruitless, state) {
+            if self.may_breed(&it.known, it.fruitless, state, config) {
                 let mut merits = self.merits(&it.known, &state.objectives(&it.known, it.coverage_score, config), state);
                 merits[0] /= (1.0 + f64::from(it.fruitless) / PATIENCE).powi(2);
                 active.push((index, merits));
@@ -77,7 +84,9 @@ impl Scheduler for Lineages {
             let parent = it.known.evaluated.individual.parents.first();
             Relative {
                 parent: parent.and_then(|id| contenders[..parents].iter().position(|it| it.known.id() == id.0)),
-                merits: self.may_breed(&it.known, it.fruitless, state).then(|| self.merits(&it.known, point, state)),
+                merits: self
+                    .may_breed(&it.known, it.fruitless, state, config)
+                    .then(|| self.merits(&it.known, point, state)),
                 is_slow: it.known.is_slow(config),
                 fruitless: it.fruitless,
             }
@@ -139,6 +148,14 @@ mod tests {
         let mut all: Vec<Relative> = merits.iter().map(relative).collect();
         compete(&mut all, 0, 1);
         all.iter().map(|it| it.fruitless).collect()
+    }
+
+    #[test]
+    fn a_clear_difference_is_twice_the_work_on_the_side_of_the_target() {
+        let both = |work| [false, true].map(|clearly| differs(&Behaviour { work, ..Behaviour::default() }, clearly));
+        assert_eq!([both(None), both(Some([9000, 9000]))], [[false; 2]; 2]);
+        assert_eq!([both(Some([9000, 8000])), both(Some([9000, 90_000]))], [[true, false]; 2]);
+        assert_eq!(both(Some([9000, 4000])), [true; 2]);
     }
 
     #[test]
