@@ -112,16 +112,24 @@ mod tests {
     }
 
     #[test]
-    fn parents_are_simple_hold_many_rare_blocks_and_have_cost_little() {
+    fn parents_hold_many_rare_blocks_and_have_cost_little() {
         let mut corpus = Corpus::default();
         assert!(corpus.parents(3, &mut rng_for(0, 0, 0)).is_empty());
         (0..4).for_each(|id| corpus.offer(id, 1, 0.0, &[id], |block| if block == 1 { 1 } else { 10 }));
-        corpus.offer(4, 10_000, 0.0, &[4], |_| 10);
         corpus.charge(2, 1.0);
         corpus.note_common(3, 10);
         let parents = corpus.parents(1000, &mut rng_for(0, 0, 0));
-        let counts = [0, 1, 2, 3, 4].map(|id| parents.iter().filter(|&&it| it == id).count());
-        let [rich, plain, costly, spent, large] = counts;
-        assert!(rich > 820 && plain > 50 && costly < 25 && spent < 25 && large < 25, "{counts:?}");
+        let counts = [0, 1, 2, 3].map(|id| parents.iter().filter(|&&it| it == id).count());
+        let [rich, plain, costly, spent] = counts;
+        assert!(rich > 830 && plain > 50 && costly < 25 && spent < 25, "{counts:?}");
+    }
+
+    #[test]
+    fn a_script_of_a_hundred_times_the_complexity_has_a_tenth_of_the_offspring() {
+        let mut corpus = Corpus::default();
+        corpus.offer(0, 1, 0.0, &[0], |_| 1);
+        corpus.offer(1, 100, 0.0, &[1], |_| 1);
+        let of_large = corpus.parents(1100, &mut rng_for(0, 0, 0)).into_iter().filter(|&it| it == 1).count();
+        assert!((70..130).contains(&of_large), "{of_large}");
     }
 }
