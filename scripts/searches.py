@@ -5,7 +5,7 @@
 
 SUITES is a folder with the tests of Z3 and cvc5; only `blocks` reads it. JOBS runs go side by side, 2 by default. Runs
 are kept in runs/searches, and an interrupted one goes on. Each finished run gets a row in results/searches/PART.csv.
-Remove runs/searches before you measure another build. `parts` compares with the runs of `work` in `causes`.
+Remove runs/searches before you measure another build.
 """
 
 import csv
@@ -21,8 +21,8 @@ from releases import answers, call, since
 
 SEEDS = range(5)
 BUDGET = "10m"
-COMPARED = ["fresh", "work"]
-ABLATIONS = ["work-no-difference", "work-no-coverage", "work-no-complexity", "work-no-crowding"]
+COMPARED = ["fresh", "corpus"]
+ABLATIONS = ["work", "work-no-difference", "work-no-coverage", "work-no-complexity", "work-no-crowding"]
 # Each is a target and its reference. The search was not tuned on the old ones.
 NEWEST = [("z3@5.5.0", "z3@5.4.2"), ("cvc5@1.4.2", "cvc5@1.4.1")]
 OLD = [("z3@4.8.10", "z3@4.8.9"), ("z3@4.11.0", "z3@4.10.2"), ("cvc5@1.3.0", "cvc5@1.2.1")]
@@ -97,7 +97,9 @@ def main() -> None:
         sys.exit(__doc__)
     program, part, suites = sys.argv[1:4]
     pairs, variants = {"blocks": (NEWEST, COMPARED), "causes": (OLD, COMPARED), "parts": (OLD[:1], ABLATIONS)}[part]
-    solvers = {it for pair in pairs for it in (*pair, *since(pair[0]))}
+    solvers = {it for pair in pairs for it in pair}
+    if part == "causes":
+        solvers |= {it for target, _ in pairs for it in since(target)}
     subprocess.run([program, "setup", *sorted(solvers)], stdout=subprocess.DEVNULL, check=True)
     runs = [Run(part, *pair, variant, seed) for seed in SEEDS for pair in pairs for variant in variants]
     rows = []

@@ -9,7 +9,6 @@ use crate::fuzzing::blocks;
 use crate::fuzzing::campaign::{Examiner, Source};
 use crate::fuzzing::config::{RunConfig, Screening};
 use crate::fuzzing::screen::{Account, Ladder, Rungs};
-use crate::fuzzing::search::Variant;
 use crate::fuzzing::search::reach::CodeMap;
 use crate::fuzzing::vocabulary::Answers;
 use crate::smt::generator::general::{General, parts};
@@ -26,8 +25,8 @@ use crate::support::random::rng_for;
 
 /// Scripts on which the ladder is calibrated. They are the same for every seed.
 const CALIBRATION_SCRIPTS: u32 = 18;
-/// `work` takes one part in so many of the small scripts that `diverse` takes.
-const WORK_SMALL_ONE_IN: u32 = 4;
+/// A guided search takes one part in so many of the small scripts that `diverse` takes.
+const GUIDED_SMALL_ONE_IN: u32 = 4;
 
 pub(crate) struct Bench {
     evaluator: Evaluator,
@@ -38,7 +37,7 @@ pub(crate) struct Bench {
     /// Those may look at the counters.
     has_added_objectives: bool,
     /// Whether the search has a use for the reference's work.
-    follows_difference: bool,
+    follows_work: bool,
 }
 
 impl Bench {
@@ -77,7 +76,7 @@ impl Bench {
             account: Account::default(),
             breakpoints: None,
             has_added_objectives: !config.added.objectives.is_empty(),
-            follows_difference: config.variant != Variant::WorkNoDifference,
+            follows_work: false,
         })
     }
 
@@ -141,17 +140,17 @@ impl Bench {
             "z3seq" | "z3str3" => config.population.div_ceil(4),
             _ => config.population.saturating_mul(3) / 2,
         };
-        if config.variant.is_work() { slots.div_ceil(WORK_SMALL_ONE_IN) } else { slots }
+        if config.variant.is_guided() { slots.div_ceil(GUIDED_SMALL_ONE_IN) } else { slots }
     }
 
     /// Lets it evaluate by the run's ladder, if there is one.
-    pub(crate) fn screening(self, screening: Option<Screening>, interrupt: &Interrupt) -> Self {
-        if screening.is_some() {
+    pub(crate) fn screening(self, config: &RunConfig, interrupt: &Interrupt) -> Self {
+        if config.screening.is_some() {
             // Now, so that the user learns at the start which solver gets no fork server.
             self.session.target.screening(interrupt);
             self.session.references.screening(interrupt);
         }
-        Bench { screening, ..self }
+        Bench { screening: config.screening, follows_work: config.variant.follows_work(), ..self }
     }
 
     /// Sets breakpoints in the target of a new run that wants block coverage. The user is told if it cannot have any.
@@ -222,7 +221,7 @@ impl Evaluate for Bench {
             references,
             rungs: screening.ladder,
             has_versions: screening.unknown_counts,
-            compares_work: reads_counters || (screening.compares_work && self.follows_difference),
+            compares_work: reads_counters || self.follows_work,
             reads_counters,
             account: &self.account,
             breakpoints: self.breakpoints.as_ref(),

@@ -100,6 +100,8 @@ pub(crate) struct RunConfig {
     pub(crate) screening: Option<Screening>,
 }
 
+/// The word that asks for no instrumented solver.
+pub(crate) const NOT_INSTRUMENTED: &str = "none";
 /// The paper's population size (RQ4: 40 to 60).
 const POPULATION: u32 = 40;
 /// The paper's crossover probability (IV.B).
@@ -211,12 +213,12 @@ impl RunConfig {
         );
         ensure!(
             self.ladder || generator::logic_of(generator).is_some(),
-            "--generator {generator} needs the variant diverse or work, without --no-ladder"
+            "--generator {generator} needs the variant corpus, diverse or work, without --no-ladder"
         );
         ensure!(generator != parts::SEEDS || self.seeds.is_some(), "--generator seeds needs --seeds");
         ensure!(
             self.added.objectives.is_empty() || variant.breeds_by_objectives(),
-            "this variant does not breed by objectives, so it cannot take further ones: use the default"
+            "this variant does not breed by objectives, so it cannot take further ones: use work"
         );
         ensure!(
             self.added == Added::default() || !variant.is_stringfuzz(),
@@ -260,7 +262,7 @@ impl RunConfig {
 
     /// Whether it measures block coverage, if the target allows that.
     pub(crate) fn wants_blocks(&self) -> bool {
-        self.variant.is_work() || (self.variant == Variant::Fresh && parts::is_scheduled(&self.generator))
+        self.variant.is_guided() || (self.variant == Variant::Fresh && parts::is_scheduled(&self.generator))
     }
 
     /// The calibrated limits of the ladder, if the run has one.
@@ -271,6 +273,11 @@ impl RunConfig {
     /// Whether the ladder counts the work of both solvers.
     pub(crate) fn compares_work(&self) -> bool {
         self.screening.is_some_and(|it| it.compares_work)
+    }
+
+    /// Whether `evaluations.csv` has columns for that. The default search keeps them, because a release's had them.
+    pub(crate) fn has_columns_of_work(&self) -> bool {
+        self.compares_work() || self.variant == Variant::Corpus
     }
 
     /// The CPU time after which a target's timeout beside a quick reference makes a candidate. With a ladder, such a run went on

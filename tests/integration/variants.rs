@@ -7,7 +7,9 @@ const ALONE: &str = "--limit 500ms --no-learn --no-confirm --no-triage --no-hunt
 #[test]
 fn the_search_by_work_uses_every_source_and_can_be_resumed_replayed_and_drawn() {
     let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
-    folder.run(&format!("fuzz --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --generations 2 --out run"));
+    folder.run(&format!(
+        "fuzz --variant work --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --generations 2 --out run"
+    ));
     assert_eq!(folder.json("fuzz --resume run --generations 8 --no-triage --no-hunt")["variant"], "work");
     let wanted = ["target_work,work_ratio,counters", ",crossover", ",mixed,", ",small,", ",extended,", ",extend-lea"];
     let mut rows = folder.read("run/evaluations.csv");
@@ -33,19 +35,38 @@ fn options_that_steered_the_released_search_keep_it() {
     let fuzz = format!("fuzz --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --pop 2 --generations 0");
     folder.write("fresh.toml", "\u{feff}# A control\r\nvariant = 'fresh'\r\n");
     let cases = [
-        ("", "work"),
-        ("--config 0/config.toml", "work"),
+        ("", "corpus"),
+        ("--config 0/config.toml", "corpus"),
         ("--config 0/config.toml --no-ladder", "diverse"),
         ("--config fresh.toml", "fresh"),
         ("--config fresh.toml --variant diverse", "diverse"),
         ("--mutation 0.5", "diverse"),
-        ("--seeds 0/population --mutators typefuzz", "work"),
+        ("--seeds 0/population --mutators typefuzz", "corpus"),
+        ("--executor process", "work"),
+        ("--executor process --variant corpus", "corpus"),
     ];
     for (out, (options, variant)) in cases.into_iter().enumerate() {
         assert_eq!(folder.json(&format!("{fuzz} {options} --out {out}"))["variant"], variant, "{options}");
     }
     folder.write("typo.toml", "seed = 1\nvariant = 'wrok'\n");
     has(&folder.ends(2, "fuzz --config typo.toml"), &["typo.toml", "at line 2", "wrok", "work, "]);
+}
+
+#[test]
+fn only_a_search_that_follows_work_compares_it() {
+    let folder = Folder::new("", &["z3@5.4.2"]);
+    folder.link("same", "z3@5.4.2");
+    for variant in ["corpus", "work-no-difference"] {
+        let solvers = "--target ./same --reference z3@5.4.2";
+        folder.run(&format!("fuzz --variant {variant} {solvers} {ALONE} --generations 1 --out {variant}"));
+        let rows = folder.read(&format!("{variant}/evaluations.csv"));
+        let ratios: Vec<&str> = rows.lines().filter_map(|row| row.rsplit(',').nth(1)).collect();
+        assert!(ratios.len() > 40 && ratios.concat() == "work_ratio", "{variant}: {ratios:?}");
+        folder.run(&format!("report {variant}"));
+        has(&folder.read(&format!("{variant}/report/plots/pareto-space.svg")), &["t-score", "coverage reward"]);
+    }
+    folder.ends(2, "fuzz --resume work-no-difference --variant work");
+    has(&folder.run("fuzz --resume corpus --variant work --no-triage --no-hunt"), &["variant corpus and keeps it"]);
 }
 
 #[test]

@@ -196,6 +196,7 @@ impl Fuzzer {
         let afterwards = Afterwards { triages: true, hunts: true, jobs: self.jobs, profiles };
         let asked = Asked {
             options,
+            has_default_variant: false,
             extensions: self.extensions.clone(),
             known: &self.known,
             profiles,

@@ -84,10 +84,11 @@ pub(crate) struct Arguments {
     /// Stop after N generations without a better mean t-score
     #[arg(long, value_name = "N", value_parser = whole::<u32>, help_heading = STOP)]
     pub(crate) stagnation: Option<u32>,
-    /// How to search. work: NSGA-II on the solvers' work and on block coverage. diverse: mostly fresh scripts, and the best
-    /// script of each set of operators survives. fresh: random scripts. paper (or default): the paper's search; with
-    /// --no-learn, its exact algorithm [default: work; diverse with --crossover, --mutation, --stagnation or
-    /// --no-ladder]
+    /// How to search. corpus: fresh scripts, and offspring of those that reach rare blocks. work: also NSGA-II on the
+    /// solvers' work. diverse: mostly fresh scripts, and the best script of each set of operators survives. fresh: random
+    /// scripts. paper (or default): the paper's search; with --no-learn, its exact algorithm [default: diverse with
+    /// --crossover, --mutation, --stagnation or --no-ladder; else work with an instrumented solver or without block
+    /// coverage; else corpus]
     #[arg(long, value_name = "VARIANT", help_heading = SEARCH)]
     pub(crate) variant: Option<Variant>,
     /// The theory of fresh scripts. all shares the budget among all theories; seeds only mutates --seeds
@@ -250,6 +251,7 @@ impl Arguments {
         let file = self.config.as_deref().map(read_options).transpose()?.unwrap_or_default();
         Ok(Asked {
             options: self.options()?.over_file(file),
+            has_default_variant: false,
             extensions: Extensions::default(),
             known: &self.known,
             profiles: self.profiles.as_deref(),

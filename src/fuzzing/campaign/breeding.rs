@@ -24,7 +24,7 @@ pub(crate) fn generation(setup: &Setup<'_>, preset: &Preset<'_>, state: &State) 
         fill(&mut next, preset, |_| true);
     }
     let bred = individuals(&mut next);
-    if !bred.is_empty() || !setup.config.variant.is_work() || state.schedule.is_some() {
+    if !bred.is_empty() || !setup.config.variant.is_guided() || state.schedule.is_some() {
         return bred;
     }
     // The few scripts of a tiny population may all be known ones, and that does not mean that nothing new can be bred.

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::fuzzing::record::format::{BlocksRow, ChangedRow, EvaluationRow};
-use crate::fuzzing::search::Variant;
 use crate::fuzzing::search::corpus::Corpus;
 use crate::fuzzing::search::reach::{CodeMap, Reach};
 use crate::solvers::evaluate::individual::Individual;
@@ -46,7 +45,7 @@ impl Exploration {
         }
         // The offspring of a slow script would show the same defect again.
         if (is_solved_as_recorded(&row.target_result) || row.target_result == "unknown") && !is_candidate(row) {
-            let complexity = if setup.config.variant == Variant::WorkNoComplexity { 1 } else { row.complexity };
+            let complexity = if setup.config.variant.prefers_simple() { row.complexity } else { 1 };
             self.corpus.offer(row.id, complexity, cost(row, setup.config.limit), &rare, |block| code.weight(block));
         }
         for &block in rare.iter().filter(|&&block| !self.reach.is_rare(block)) {

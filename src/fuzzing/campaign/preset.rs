@@ -36,7 +36,7 @@ impl<'a> Preset<'a> {
     pub(super) fn of(setup: &Setup<'a>) -> Self {
         let Setup { config, extensions, .. } = *setup;
         let mut preset = of_variant(config);
-        if config.is_scheduled() && !config.variant.is_work() && config.variant != Variant::Fresh {
+        if config.is_scheduled() && !config.variant.takes_any_theory() {
             preset.sources = diverse_sources(setup);
         }
         let slots = config.population.div_ceil(MEMBERS_PER_ADDED_SLOT);
@@ -51,20 +51,16 @@ impl<'a> Preset<'a> {
     }
 }
 
-/// The sources of `work`, of `work` without a part, and of its control.
-fn evolving_sources<'a>(config: &RunConfig) -> Sources<'a> {
-    let RunConfig { variant, population: size, .. } = *config;
-    let has_corpus = variant.is_work() && variant != Variant::WorkNoCoverage;
+/// The sources of the guided searches and of their control. They differ in the parents of most offspring, and of the rest.
+fn evolving_sources<'a>(config: &RunConfig, most: &'a Offspring, rest: &'a Offspring) -> Sources<'a> {
+    let size = config.population;
     let mut sources: Sources<'a> = vec![
         (&Seeds, size.saturating_mul(SEEDS_PER_MEMBER)),
         (&FEW_PROBES, MOST_PROBES),
         if config.is_scheduled() { (&Theories, size) } else { (&Immigrants, size.div_ceil(2)) },
-        (if has_corpus { &Offspring::Corpus } else { &Offspring::Random }, size),
-        (if variant.is_work() { &Offspring::Population } else { &Offspring::Random }, size.div_ceil(4)),
+        (most, size),
+        (rest, size.div_ceil(4)),
     ];
-    if variant == Variant::WorkNoProbes {
-        sources.retain(|(source, _)| source.probing_share().is_none());
-    }
     if !config.is_scheduled() {
         sources.extend([(&Extended as &dyn ScriptSource, size.div_ceil(2)), (&Smallest, small_slots(config))]);
     }
@@ -90,13 +86,26 @@ fn of_variant<'a>(config: &RunConfig) -> Preset<'a> {
         Variant::Random => Preset { sources: vec![(&Fresh, size)], ..paper(config) },
         Variant::Swarm => Preset { sources: children_and_fresh(size, 0.25), ..paper(config) },
         Variant::Diverse => diverse(config),
-        Variant::Work | Variant::WorkNoProbes => work(config),
+        Variant::Corpus => Preset {
+            feedbacks: vec![RUNTIME_DIFFERENCE, COVERAGE, SIMPLICITY],
+            ..only(evolving_sources(config, &Offspring::Corpus, &Offspring::Corpus), size)
+        },
+        Variant::Work => work(config),
+        Variant::WorkNoProbes => {
+            let mut preset = work(config);
+            preset.sources.retain(|(source, _)| source.probing_share().is_none());
+            preset
+        }
         Variant::WorkNoDifference => Preset {
             feedbacks: vec![COVERAGE, SIMPLICITY],
             scheduler: &Lineages { needs_difference: false, ..LINEAGES },
             ..work(config)
         },
-        Variant::WorkNoCoverage => Preset { feedbacks: vec![WORK_DIFFERENCE, SIMPLICITY], ..work(config) },
+        Variant::WorkNoCoverage => Preset {
+            sources: evolving_sources(config, &Offspring::Random, &Offspring::Population),
+            feedbacks: vec![WORK_DIFFERENCE, SIMPLICITY],
+            ..work(config)
+        },
         Variant::WorkNoComplexity => Preset {
             feedbacks: vec![WORK_DIFFERENCE, COVERAGE],
             scheduler: &Lineages { per_complexity: false, ..LINEAGES },
@@ -105,9 +114,11 @@ fn of_variant<'a>(config: &RunConfig) -> Preset<'a> {
         Variant::WorkNoCrowding => {
             Preset { scheduler: &Lineages { survival: Nsga2(Crowded::Never), ..LINEAGES }, ..work(config) }
         }
-        Variant::Fresh if config.is_scheduled() => Preset { sources: evolving_sources(config), ..only(&Fresh, size) },
-        Variant::Fresh => only(&Fresh, size),
-        Variant::Smallest => only(&Smallest, size),
+        Variant::Fresh if config.is_scheduled() => {
+            only(evolving_sources(config, &Offspring::Random, &Offspring::Random), size)
+        }
+        Variant::Fresh => only(vec![(&Fresh, size)], size),
+        Variant::Smallest => only(vec![(&Smallest, size)], size),
     }
 }
 
@@ -142,17 +153,17 @@ fn diverse<'a>(config: &RunConfig) -> Preset<'a> {
 
 fn work<'a>(config: &RunConfig) -> Preset<'a> {
     Preset {
-        sources: evolving_sources(config),
+        sources: evolving_sources(config, &Offspring::Corpus, &Offspring::Population),
         feedbacks: vec![WORK_DIFFERENCE, COVERAGE, SIMPLICITY],
         scheduler: &LINEAGES,
         beginners: config.population,
     }
 }
 
-/// A control without feedback to its source: the scheduler only chooses the result set.
-fn only(source: &dyn ScriptSource, size: u32) -> Preset<'_> {
+/// For sources that take no parents from the population: the scheduler only chooses the result set.
+fn only(sources: Sources<'_>, size: u32) -> Preset<'_> {
     Preset {
-        sources: vec![(source, size)],
+        sources,
         feedbacks: vec![RUNTIME_DIFFERENCE, SIMPLICITY],
         scheduler: &Nsga2(Crowded::Distance),
         beginners: size,

@@ -138,13 +138,16 @@ fn the_file_names_every_variant_and_option() {
 }
 
 #[test]
-fn work_is_the_default_unless_an_option_needs_diverse() {
-    assert!(
-        ["", "seeds = 'a'", "generator = 'all'", "mutation = 0.5\nadded.objectives = ['mine']"]
-            .iter()
-            .all(|it| settings(it).prefers_work())
-    );
-    for text in ["mutation = 0.5", "ladder = false", "variant = 'diverse'"] {
-        assert!(!settings(text).prefers_work(), "{text}");
+fn corpus_is_the_default_unless_an_option_needs_another_search() {
+    for text in ["", "seeds = 'a'", "generator = 'all'", "instrumented = 'none'", "added.generators = ['mine']"] {
+        assert_eq!(settings(text).guided_default(), Some(Variant::Corpus), "{text}");
+    }
+    for text in ["instrumented = 'z3-gcov'", "added.mutators = ['mine']", "mutation = 0.5\nadded.objectives = ['mine']"]
+    {
+        assert_eq!(settings(text).guided_default(), Some(Variant::Work), "{text}");
+    }
+    for text in ["mutation = 0.5", "mutation = 0.5\ninstrumented = 'z3-gcov'", "ladder = false", "variant = 'diverse'"]
+    {
+        assert_eq!(settings(text).guided_default(), None, "{text}");
     }
 }

@@ -49,7 +49,7 @@ pub struct Recorder {
     /// What the ladder added in that generation, by individual.
     work: BTreeMap<u32, Climbed>,
     has_ladder: bool,
-    compares_work: bool,
+    has_columns_of_work: bool,
     /// When the last checkpoint was written.
     checkpointed: Option<Instant>,
 }
@@ -109,7 +109,7 @@ impl Recorder {
     /// Opens the record as it is.
     pub(crate) fn open(directory: RunDirectory, config: &RunConfig) -> Result<Self, RecordError> {
         let observations = directory.path(names::OBSERVATIONS);
-        let further = match (config.ladder, config.compares_work()) {
+        let further = match (config.ladder, config.has_columns_of_work()) {
             (false, _) => &[][..],
             (_, false) => &[beginning::WORK_COLUMN],
             (_, true) => &[beginning::WORK_COLUMN, "work_ratio", "counters"],
@@ -117,7 +117,7 @@ impl Recorder {
         let evaluations = Table::with_columns(&directory.path(names::EVALUATIONS), further)?;
         Ok(Recorder {
             has_ladder: config.ladder,
-            compares_work: config.compares_work(),
+            has_columns_of_work: config.has_columns_of_work(),
             work: BTreeMap::new(),
             checkpointed: None,
             log: ObservationLog::open(&observations.join(OBSERVATION_LOG))?,

@@ -29,7 +29,9 @@ pub(crate) enum Variant {
     Swarm,
     /// Mostly fresh scripts. The best script of each set of operators survives.
     Diverse,
-    /// NSGA-II on the solvers' work and on block coverage, with a corpus.
+    /// Fresh scripts, and offspring of those that reach rare blocks.
+    Corpus,
+    /// `Corpus`, and NSGA-II on the solvers' work and on coverage.
     Work,
     WorkNoDifference,
     WorkNoCoverage,
@@ -43,7 +45,7 @@ pub(crate) enum Variant {
 }
 
 /// The names on the command line and in records.
-const NAMES: [(Variant, &str); 19] = [
+const NAMES: [(Variant, &str); 20] = [
     // Records keep the name from when this was the default.
     (Variant::Paper, "default"),
     (Variant::OnlyTime, "only-time"),
@@ -56,6 +58,7 @@ const NAMES: [(Variant, &str); 19] = [
     (Variant::Swarm, "swarm"),
     (Variant::Diverse, "diverse"),
     (Variant::Paper, "paper"),
+    (Variant::Corpus, "corpus"),
     (Variant::Work, "work"),
     (Variant::WorkNoDifference, "work-no-difference"),
     (Variant::WorkNoCoverage, "work-no-coverage"),
@@ -77,13 +80,33 @@ impl Variant {
         matches!(self, Work | WorkNoDifference | WorkNoCoverage | WorkNoComplexity | WorkNoCrowding | WorkNoProbes)
     }
 
+    /// Whether it is `corpus`, or one of those that add NSGA-II to it.
+    pub(crate) fn is_guided(self) -> bool {
+        self.is_work() || self == Variant::Corpus
+    }
+
+    /// Whether its own sources serve the general generator and the user's seeds too.
+    pub(crate) fn takes_any_theory(self) -> bool {
+        self.is_guided() || self == Variant::Fresh
+    }
+
+    /// Whether the difference between the solvers' work is an objective.
+    pub(crate) fn follows_work(self) -> bool {
+        self.is_work() && self != Variant::WorkNoDifference
+    }
+
+    /// Whether its corpus, if it has one, prefers simple scripts.
+    pub(crate) fn prefers_simple(self) -> bool {
+        self != Variant::WorkNoComplexity
+    }
+
     pub(crate) fn is_stringfuzz(self) -> bool {
         matches!(self, Variant::StringFuzz | Variant::StringFuzzRuntimeDifference)
     }
 
     /// Whether it cannot run without the ladder of limits.
     pub(crate) fn needs_ladder(self) -> bool {
-        self.is_work() || matches!(self, Variant::Fresh | Variant::Smallest)
+        self.is_guided() || matches!(self, Variant::Fresh | Variant::Smallest)
     }
 
     /// Whether it gives most scripts up early: by the ladder, or else when the reference is slow. The others rank by Eq. 1,
@@ -179,7 +202,7 @@ mod tests {
 
     #[test]
     fn what_is_ours_is_in_none_of_the_papers_variants() {
-        let ours = NAMES.into_iter().filter(|(variant, _)| variant.is_ours() && !variant.is_work());
+        let ours = NAMES.into_iter().filter(|(variant, _)| variant.is_ours() && !variant.is_guided());
         assert_eq!(ours.map(|(_, name)| name).collect::<Vec<_>>(), ["swarm", "diverse", "fresh", "smallest"]);
     }
 }

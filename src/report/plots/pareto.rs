@@ -22,13 +22,15 @@ struct Point {
     axes: Axes,
     t_score: f64,
     lines: Option<u64>,
-    counters: f64,
+    /// The work ratio and the number of counters, if the run has measured them.
+    work: Option<[f64; 2]>,
 }
 
 /// Which objectives all runs have measured, beside complexity.
 #[derive(Clone, Copy, PartialEq)]
 enum Axes {
     TimeAndLines,
+    TimeAndBlocks,
     WorkAndBlocks,
     WorkAndCounters,
     Time,
@@ -40,8 +42,10 @@ impl Axes {
         let mut begun = study.runs().filter(|run| !run.members.is_empty());
         if begun.all(|run| run.evaluations.iter().any(|row| row.lines_covered.is_some())) {
             Axes::TimeAndLines
-        } else if study.runs().all(|run| !run.work.is_empty() && has_reward(run)) {
+        } else if study.runs().all(|run| run.description.variant.follows_work() && has_reward(run)) {
             Axes::WorkAndBlocks
+        } else if study.runs().all(|run| !run.blocks.is_empty() && has_reward(run)) {
+            Axes::TimeAndBlocks
         } else if study.runs().all(|run| !run.work.is_empty() && !has_reward(run)) {
             Axes::WorkAndCounters
         } else {
@@ -57,10 +61,12 @@ impl Axes {
     fn names(self) -> [(&'static str, &'static str); 3] {
         let complexity = ("complexity", "nodes and assertions");
         let work = ("work ratio", "target / reference");
+        let (time, reward) = (("t-score", "s"), ("coverage reward", "points"));
         match self {
-            Axes::WorkAndBlocks => [work, ("coverage reward", "points"), complexity],
+            Axes::TimeAndBlocks => [time, reward, complexity],
+            Axes::WorkAndBlocks => [work, reward, complexity],
             Axes::WorkAndCounters => [work, ("counters reached", "count"), complexity],
-            _ => [("t-score", "s"), ("lines covered", "lines"), complexity],
+            _ => [time, ("lines covered", "lines"), complexity],
         }
     }
 }
@@ -134,19 +140,21 @@ pub(super) fn figures(study: &Study) -> Vec<Figure> {
 }
 
 fn source(study: &Study, measured: Axes) -> String {
-    if measured.has_work() {
-        let coverage = match measured {
-            Axes::WorkAndBlocks => "coverage reward: Algorithm 2 on the blocks that were rare when the script ran",
-            _ => "counters reached: the target's statistics that are not zero",
-        };
-        let meaning = format!("Work is a solver's own count, or else its time; {coverage}");
-        return format!("{meaning}; complexity: Eq. 2 without its sign. Fronts of {}.", pooled(study));
-    }
-    format!(
-        "t-score: Eq. 1 at the search limit; lines: lines of the target that ran at least once (comparable between runs, \
-         as the coverage score is not); complexity: Eq. 2 without its sign. Fronts of {}.",
-        pooled(study)
-    )
+    let time = if measured.has_work() {
+        "Work is a solver's own count, or else its time"
+    } else {
+        "t-score: Eq. 1 at the search limit"
+    };
+    let coverage = match measured {
+        Axes::TimeAndBlocks | Axes::WorkAndBlocks => {
+            "coverage reward: Algorithm 2 on the blocks that were rare when the script ran"
+        }
+        Axes::WorkAndCounters => "counters reached: the target's statistics that are not zero",
+        Axes::TimeAndLines | Axes::Time => {
+            "lines: lines of the target that ran at least once (comparable between runs, as the coverage score is not)"
+        }
+    };
+    format!("{time}; {coverage}; complexity: Eq. 2 without its sign. Fronts of {}.", pooled(study))
 }
 
 fn points(study: &Study, axes: Axes) -> Vec<Point> {
@@ -166,6 +174,7 @@ fn member(arm: usize, run: &Run, id: u32, axes: Axes) -> Option<Point> {
     let row = run.evaluation(id)?;
     let [time, coverage] = match axes {
         Axes::TimeAndLines => [row.t_score, row.lines_covered? as f64],
+        Axes::TimeAndBlocks => [row.t_score, row.coverage_score?],
         Axes::WorkAndBlocks => [run.work.get(&id)?[0], row.coverage_score?],
         Axes::WorkAndCounters => *run.work.get(&id)?,
         Axes::Time => [row.t_score, 0.0],
@@ -177,7 +186,7 @@ fn member(arm: usize, run: &Run, id: u32, axes: Axes) -> Option<Point> {
         run: run.label.clone(),
         id,
         on_front: false,
-        counters: run.work.get(&id).map_or(0.0, |[_, counters]| *counters),
+        work: run.work.get(&id).copied(),
         objectives,
         result,
         axes,
@@ -284,13 +293,14 @@ fn data(study: &Study, points: &[Point], measured: Axes) -> Data {
         "coverage_reward",
     ];
     let width = match measured {
-        Axes::WorkAndBlocks => 11,
+        Axes::TimeAndBlocks | Axes::WorkAndBlocks => 11,
         Axes::WorkAndCounters => 10,
         _ => 8,
     };
     let mut data = Data::new(&COLUMNS[..width]);
     for point in points {
-        let [work, coverage, complexity] = point.objectives.map(|value| value.to_string());
+        let [_, coverage, complexity] = point.objectives.map(|value| value.to_string());
+        let [work, counters] = point.work.map(|it| it.map(|value| value.to_string())).unwrap_or_default();
         let (arm, lines) =
             (study.arms[point.arm].name.clone(), point.lines.map(|it| it.to_string()).unwrap_or_default());
         let row = [
@@ -303,7 +313,7 @@ fn data(study: &Study, points: &[Point], measured: Axes) -> Data {
             complexity,
             point.result.clone(),
             work,
-            point.counters.to_string(),
+            counters,
             coverage,
         ];
         data.rows.push(row[..width].to_vec());

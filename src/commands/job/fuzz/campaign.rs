@@ -35,6 +35,8 @@ use crate::support::threads::thread_pool;
 pub(crate) struct Asked<'a> {
     /// What was said of it; defaults fill the rest.
     pub(crate) options: RunOptions,
+    /// Whether the user has left the variant to us.
+    pub(crate) has_default_variant: bool,
     pub(crate) extensions: Extensions,
     /// The paths of `--known`, whose causes a new run leaves out.
     pub(crate) known: &'a [PathBuf],
@@ -50,8 +52,8 @@ impl Asked<'_> {
     /// With the defaults of a user's new run. A run that is resumed goes on as it began.
     pub(crate) fn with_defaults(self) -> Self {
         let mut defaults = self.options.unless_told();
-        defaults.variant = self.options.prefers_work().then_some(Variant::Work).or(defaults.variant);
-        Asked { options: self.options.or(defaults), ..self }
+        defaults.variant = self.options.guided_default().or(defaults.variant);
+        Asked { has_default_variant: self.options.variant.is_none(), options: self.options.or(defaults), ..self }
     }
 }
 
@@ -102,7 +104,7 @@ impl Ground<'_> {
 
 /// Begins a campaign, recorded in `out`.
 pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console: &Console) -> anyhow::Result<Report> {
-    let Asked { options, extensions, known, profiles, jobs, reserve } = asked;
+    let Asked { options, has_default_variant, extensions, known, profiles, jobs, reserve } = asked;
     let mut earlier = Earlier::at(known)?;
     let mut config = RunConfig::resolve(RunOptions { seed: options.seed.or(earlier.next_seed), ..options })?;
     if config.added != extensions.names() {
@@ -128,15 +130,19 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
         seeds.splice(0..0, corpus);
     }
     let (notes, lines, environment) = (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));
-    let bench = roles.into_bench(&config, jobs)?;
+    let mut bench = roles.into_bench(&config, jobs)?;
     let mut store = Store::new(out, bench.session.setting());
     known.iter().try_for_each(|path| add_known(&mut store, path))?;
     let mut answers = Answers::default();
     let general = bench.general(&config, &mut answers, interrupt)?;
+    let code = bench.cover(&config, interrupt)?;
+    if has_default_variant && config.variant == Variant::Corpus && code.is_none() {
+        // It would have no feedback, and `work` can follow the solver's counters.
+        config.variant = Variant::Work;
+    }
     config.screening =
         config.ladder.then(|| bench.calibrated(&config, &general, earlier.small_scripts, interrupt)).transpose()?;
-    let mut bench = bench.screening(config.screening, interrupt);
-    let code = bench.cover(&config, interrupt)?;
+    let bench = bench.screening(&config, interrupt);
     earlier.recheck(&mut store, &bench.session, interrupt)?;
     let directory = RunDirectory::create(out)?;
     for note in &notes {
@@ -194,11 +200,16 @@ pub(crate) fn resume(
     let Asked { mut options, extensions, profiles, jobs, reserve, .. } = asked;
     let (before, environment) = recorded(root)?;
     check_ladder(&before, root)?;
-    // This is no error, because `diverse` was the name of a release's default.
-    if before.variant.needs_ladder() && options.variant.take_if(|it| *it == Variant::Diverse).is_some() {
-        let variant = before.variant;
+    // This is no error, because a release's default had that name.
+    let variant = before.variant;
+    let is_old_name = |it: &mut Variant| match it {
+        Variant::Diverse => variant.needs_ladder(),
+        Variant::Work => variant == Variant::Corpus,
+        _ => false,
+    };
+    if let Some(asked) = options.variant.take_if(is_old_name) {
         console
-            .say(&format!("warning: the run began with the variant {variant} and keeps it; diverse needs a new run"));
+            .say(&format!("warning: the run began with the variant {variant} and keeps it; {asked} needs a new run"));
     }
     let config = options.resuming(&before)?;
     load_theories(&config)?;
@@ -214,7 +225,7 @@ pub(crate) fn resume(
          sources with the same compiler, or begin a new run"
     );
     Journal::open(&directory)?;
-    let mut bench = roles.into_bench(&config, jobs)?.screening(config.screening, interrupt);
+    let mut bench = roles.into_bench(&config, jobs)?.screening(&config, interrupt);
     let code = read_code(root)?;
     bench.cover_again(code.as_ref(), interrupt);
     let (code, breakpoints) = (code.as_ref(), bench.breakpoints.as_ref());

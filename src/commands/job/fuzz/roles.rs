@@ -11,7 +11,7 @@ use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::references::Reference;
 use crate::defects::store::Solvers;
 use crate::fuzzing::bench::Bench;
-use crate::fuzzing::config::{Resolved, RunConfig};
+use crate::fuzzing::config::{NOT_INSTRUMENTED, Resolved, RunConfig};
 use crate::fuzzing::record::format::{Environment, LineTable, SolverRecord};
 use crate::smt::generator;
 use crate::solvers::evaluate::{Fusion, Instrumented};
@@ -21,9 +21,6 @@ use crate::solvers::solver::process::{Following, Interrupt};
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::{Cache, find, installed_between, known_profiles, probe};
 use crate::support::failure::SolverUnusable;
-
-/// The word that asks for no instrumented solver.
-const NONE: &str = "none";
 
 /// The logic of a run's scripts, which its generator decides.
 pub(super) fn logic_of(config: &RunConfig) -> &'static str {
@@ -92,7 +89,7 @@ impl Roles {
             notes.push(format!("{} is both target and reference: it cannot be slower than itself", target.label()));
         }
         let instrumented = match config.instrumented.as_deref() {
-            Some(NONE) => None,
+            Some(NOT_INSTRUMENTED) => None,
             Some(name) => Some(get(name)?),
             None if !config.variant.uses_lines() => None,
             None => instrumented::for_run(&target, &known, &cache, &mut notes)?,
@@ -134,7 +131,7 @@ impl Roles {
 
     /// The instrumented solver's name, or the word for none: what the run goes on with when it is resumed.
     pub(super) fn instrumented_name(&self) -> String {
-        self.instrumented.as_ref().map_or_else(|| NONE.to_owned(), |it| it.solver.spec.to_string())
+        self.instrumented.as_ref().map_or_else(|| NOT_INSTRUMENTED.to_owned(), |it| it.solver.spec.to_string())
     }
 
     /// The limit that observed runs give themselves; 0 for none.

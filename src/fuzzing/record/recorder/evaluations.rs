@@ -46,7 +46,7 @@ impl Recorder {
         }
         let none = Climbed::default();
         let rows = rows.iter().map(|row| (row, self.work.get(&row.id).unwrap_or(&none)));
-        if !self.compares_work {
+        if !self.has_columns_of_work {
             return self.evaluations.replace_from(position, &rows.map(|(row, it)| (row, it.work)).collect::<Vec<_>>());
         }
         let rows = rows.map(|(row, Climbed { work, behaviour, .. })| {
