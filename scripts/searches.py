@@ -29,6 +29,8 @@ OLD = [("z3@4.8.10", "z3@4.8.9"), ("z3@4.11.0", "z3@4.10.2"), ("cvc5@1.3.0", "cv
 # Three times what the reference of a defect may take.
 CURED_WITHIN = "300ms"
 
+Row = dict[str, object]
+
 
 @dataclass(frozen=True)
 class Run:
@@ -46,6 +48,13 @@ class Run:
 def table(path: Path) -> list[dict[str, str]]:
     with path.open(newline="") as file:
         return list(csv.DictReader(file))
+
+
+def write_table(name: str, rows: list[Row]) -> None:
+    with Path(f"results/searches/{name}.csv").open("w", newline="") as file:
+        writer = csv.DictWriter(file, list(rows[0]), lineterminator="\n")
+        writer.writeheader()
+        writer.writerows(rows)
 
 
 def search(program: str, run: Run, suites: str) -> Any:
@@ -71,7 +80,7 @@ def first_cure(program: str, target: str, defect: Path) -> str | None:
     return in_a_row[0] if in_a_row else None
 
 
-def measure(program: str, run: Run, suites: str) -> dict[str, object]:
+def measure(program: str, run: Run, suites: str) -> Row:
     kept = run.folder.with_name(run.folder.name + ".json")
     if not kept.exists():
         summary = search(program, run, suites)
@@ -106,10 +115,7 @@ def main() -> None:
     with ThreadPoolExecutor(int(sys.argv[4]) if len(sys.argv) > 4 else 2) as pool:
         for row in pool.map(lambda run: measure(program, run, suites), runs):
             rows.append(row)
-            with Path(f"results/searches/{part}.csv").open("w", newline="") as file:
-                writer = csv.DictWriter(file, list(row), lineterminator="\n")
-                writer.writeheader()
-                writer.writerows(rows)
+            write_table(part, rows)
 
 
 if __name__ == "__main__":
