@@ -3,13 +3,12 @@
 
     scripts/searches.py PROGRAM blocks|causes|parts SUITES [JOBS]
 
-SUITES is a folder with the tests of Z3 and cvc5; only `blocks` reads it. JOBS runs go side by side, 2 by default. Runs
-are kept in runs/searches, and an interrupted one goes on. Each finished run gets a row in results/searches/PART.csv.
-Remove runs/searches before you measure another build.
+SUITES is a folder with the tests of Z3 and cvc5; only `blocks` reads it. JOBS runs go side by side, 2 by default. Only
+the runs without a row in results/searches/PART.csv are made, and an interrupted one goes on from runs/searches.
+Remove both before you measure another build.
 """
 
 import csv
-import json
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -50,8 +49,12 @@ def table(path: Path) -> list[dict[str, str]]:
         return list(csv.DictReader(file))
 
 
+def results(name: str) -> Path:
+    return Path(f"results/searches/{name}.csv")
+
+
 def write_table(name: str, rows: list[Row]) -> None:
-    with Path(f"results/searches/{name}.csv").open("w", newline="") as file:
+    with results(name).open("w", newline="") as file:
         writer = csv.DictWriter(file, list(rows[0]), lineterminator="\n")
         writer.writeheader()
         writer.writerows(rows)
@@ -81,24 +84,19 @@ def first_cure(program: str, target: str, defect: Path) -> str | None:
 
 
 def measure(program: str, run: Run, suites: str) -> Row:
-    kept = run.folder.with_name(run.folder.name + ".json")
-    if not kept.exists():
-        summary = search(program, run, suites)
-        defects = sorted(run.folder.glob("defects/*/reduced.smt2"))
-        row = {"target": run.target, "variant": run.variant, "seed": run.seed}
-        row["scripts"] = summary["evaluations"]
-        blocks = table(run.folder / "blocks.csv")
-        row["blocks"] = blocks[-1]["blocks"]
-        if run.part == "blocks":
-            last_seed = [it for it in table(run.folder / "evaluations.csv") if it["origin"] == "seed"][-1]
-            row["blocks_of_seeds"] = blocks[int(last_seed["generation"])]["blocks"]
-        else:
-            row["causes"] = len(defects)
-        if run.part == "causes":
-            cures = [first_cure(program, run.target, it) for it in defects]
-            row |= {"uncured": cures.count(None), "curing_releases": len(set(cures) - {None})}
-        kept.write_text(json.dumps(row))
-    return dict(json.loads(kept.read_text()))
+    summary = search(program, run, suites)
+    blocks = table(run.folder / "blocks.csv")
+    row: Row = {"target": run.target, "variant": run.variant, "seed": run.seed}
+    row |= {"scripts": summary["evaluations"], "blocks": blocks[-1]["blocks"]}
+    if run.part == "blocks":
+        last_seed = [it for it in table(run.folder / "evaluations.csv") if it["origin"] == "seed"][-1]
+        return row | {"blocks_of_seeds": blocks[int(last_seed["generation"])]["blocks"]}
+    defects = sorted(run.folder.glob("defects/*/reduced.smt2"))
+    row["causes"] = len(defects)
+    if run.part == "causes":
+        cures = [first_cure(program, run.target, it) for it in defects]
+        row |= {"uncured": cures.count(None), "curing_releases": len(set(cures) - {None})}
+    return row
 
 
 def main() -> None:
@@ -111,9 +109,11 @@ def main() -> None:
         solvers |= {it for target, _ in pairs for it in since(target)}
     subprocess.run([program, "setup", *sorted(solvers)], stdout=subprocess.DEVNULL, check=True)
     runs = [Run(part, *pair, variant, seed) for seed in SEEDS for pair in pairs for variant in variants]
-    rows = []
+    earlier = table(results(part)) if results(part).exists() else []
+    done = {Run(part, it["target"], dict(pairs)[it["target"]], it["variant"], int(it["seed"])) for it in earlier}
+    rows: list[Row] = [dict(it) for it in earlier]
     with ThreadPoolExecutor(int(sys.argv[4]) if len(sys.argv) > 4 else 2) as pool:
-        for row in pool.map(lambda run: measure(program, run, suites), runs):
+        for row in pool.map(lambda run: measure(program, run, suites), [it for it in runs if it not in done]):
             rows.append(row)
             write_table(part, rows)
 
