@@ -19,10 +19,9 @@ from typing import Any
 from releases import answers, call, since
 
 SEEDS = range(5)
-BUDGET = "10m"
 COMPARED = ["fresh", "corpus"]
 ABLATIONS = ["work", "work-no-difference", "work-no-coverage", "work-no-complexity", "work-no-crowding"]
-# Each is a target and its reference. The search was not tuned on the old ones.
+# Each is a target and its reference. The ablations on the first old pair chose the default; the others chose nothing.
 NEWEST = [("z3@5.5.0", "z3@5.4.2"), ("cvc5@1.4.2", "cvc5@1.4.1")]
 OLD = [("z3@4.8.10", "z3@4.8.9"), ("z3@4.11.0", "z3@4.10.2"), ("cvc5@1.3.0", "cvc5@1.2.1")]
 # Three times what the reference of a defect may take.
@@ -42,6 +41,11 @@ class Run:
     @property
     def folder(self) -> Path:
         return Path("runs/searches", self.part, f"{self.target}-{self.variant}-{self.seed}")
+
+    @property
+    def budget(self) -> str:
+        # Shorter runs on two pairs keep the whole comparison within 18 core-hours.
+        return "5m" if (self.target, self.reference) in OLD[1:] else "10m"
 
 
 def table(path: Path) -> list[dict[str, str]]:
@@ -65,7 +69,7 @@ def search(program: str, run: Run, suites: str) -> Any:
     if run.folder.exists():
         return call(program, *common, f"--resume={run.folder}")
     options = [f"--target={run.target}", f"--reference={run.reference}", f"--variant={run.variant}"]
-    options += ["--generator=all", "--instrumented=none", f"--solver-budget={BUDGET}", f"--seed={run.seed}"]
+    options += ["--generator=all", "--instrumented=none", f"--solver-budget={run.budget}", f"--seed={run.seed}"]
     if run.part == "blocks":
         options += [f"--seeds={suites}", "--no-learn", "--no-confirm"]
     else:
