@@ -110,7 +110,11 @@ enum Verb {
     /// Print the trace similarity of two scripts
     Similarity(cmd::similarity::SimilarityArgs),
     /// Reduce a script while a property holds
+    #[command(mut_arg("keep", cmd::reduce::with_later_properties))]
     Reduce {
+        // It reads `--keep` before the released arguments take that away.
+        #[command(flatten)]
+        later: cmd::reduce::LaterProperty,
         #[command(flatten)]
         args: cmd::reduce::ReduceArgs,
         #[command(flatten)]
@@ -119,7 +123,12 @@ enum Verb {
     /// Reduce, deduplicate, confirm and explain slow scripts
     Triage(cmd::triage::TriageArgs),
     /// Run the same scripts on many versions of a solver
-    Matrix(cmd::matrix::MatrixArgs),
+    Matrix {
+        #[command(flatten)]
+        args: cmd::matrix::MatrixArgs,
+        #[command(flatten)]
+        perturbing: cmd::matrix::Perturbing,
+    },
     /// Show the progress of runs and hunts, finished or not
     Status(cmd::status::StatusArgs),
     /// Write an HTML report with plots on runs or an experiment
@@ -158,8 +167,8 @@ impl Verb {
             Verb::Hunt(args) => return cmd::hunt::run(args, interrupt, output),
             Verb::Experiment(args) => return cmd::experiment::run(args, interrupt, output),
             Verb::Evaluate(args) => cmd::evaluate::run(args, interrupt, output)?,
-            Verb::Reduce { args, good } => return cmd::reduce::run_with(args, good, interrupt, output),
-            Verb::Matrix(args) => return cmd::matrix::run(args, interrupt, output),
+            Verb::Reduce { later, args, good } => return cmd::reduce::run_with(args, later.0, good, interrupt, output),
+            Verb::Matrix { args, perturbing } => return perturbing.run(args, interrupt, output),
             Verb::Explain(args) => cmd::explain::run(args, interrupt, output)?,
             Verb::Triage(args) => return cmd::triage::run(args, interrupt, output),
             Verb::Similarity(args) => return cmd::similarity::run(args, interrupt, output),

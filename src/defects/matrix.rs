@@ -11,9 +11,10 @@ use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::all_commands::AllCommands;
 use crate::defects::oracle::each_query::Judge;
 use crate::defects::oracle::model::has_option_of_meaning;
-use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::oracle::prover::Prover;
 use crate::smt::semantics::interpretation::Interpretation;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
@@ -236,9 +237,8 @@ impl Matrix {
 
 /// How long a solver takes for a script; `None` after an interrupt.
 fn timed(script: &Script, prover: &dyn Prover, limit: Duration, interrupt: &Interrupt) -> Option<Run> {
-    let question = Question { script, seed: None, limit, check_model: false };
-    let reply = or_cell(|| prover.ask(&question, interrupt))?;
-    Some(reply.map_or_else(Run::from, |reply| Run::of(&reply.timed, reply.answers(script), limit)))
+    let all = or_cell(|| AllCommands::of(script, prover, limit, interrupt))?;
+    Some(all.map_or_else(Run::from, |all| Run::of_all_commands(script, &all, limit)))
 }
 
 /// The result of runs, or the cell that says why there is none; `None` after an interrupt.

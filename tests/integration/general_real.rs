@@ -86,7 +86,8 @@ fn a_report_names_the_release_that_is_set_up_at_which_a_script_turns_slow() {
     // A machine may have set up further releases.
     assert!(onset["also_good"].as_array().is_some_and(|it| it.contains(&"4.15.8".into())), "{list}");
     has(&folder.read("t/clusters/001/report.md"), &["version 4.16.0 answers the script and 5.0.0 does not"]);
-    has(&folder.read("t/clusters/001/issue.md"), &["Last working version: 4.16.0"]);
+    // The older releases answer it only with their default seed.
+    has(&folder.read("t/clusters/001/issue.md"), &["Not shown: the script is unstable in both versions"]);
 }
 
 #[test]

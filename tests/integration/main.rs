@@ -59,6 +59,7 @@ mod statistics;
 mod status;
 mod stopped_reports;
 mod users_files;
+mod users_queries;
 mod users_scripts;
 mod users_solvers;
 mod stringfuzz_real;

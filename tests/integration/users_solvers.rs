@@ -62,8 +62,8 @@ fn cvc5_is_confirmed_in_safe_mode_without_expert_options_or_claims_about_seeds()
     let limit = limit_for("z3@5.5.0", SLOW_FOR_CVC5, Duration::from_secs(1));
     folder.run(&format!("{} --target cvc5@1.4.2 --reference z3@5.5.0", triage(limit, 8)));
     let issue = folder.read("t/clusters/001/issue.md");
-    has(&issue, &["`cvc5 --lang smt2.6 --safe-mode=safe instance.smt2`", "launcher", "Fuzzing-cvc5"]);
-    assert!(!issue.contains("seed"), "{issue}");
+    has(&issue, &["`cvc5 --lang smt2.6 --safe-mode=safe instance.smt2`", "launcher"]);
+    assert!(!issue.contains("seed") && !issue.contains("fuzzer"), "{issue}");
     has(&folder.read("t/benchexec.xml"), &["<option>--lang</option>\n  <option>smt2.6</option>"]);
     let array = "(declare-const a (Array Int Int))(assert (= a ((as const (Array Int Int)) 1)))(check-sat)";
     assert_eq!(solved("cvc5@1.4.2", array).0, Answer::Sat);

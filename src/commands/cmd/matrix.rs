@@ -10,16 +10,21 @@ use anyhow::Context;
 use super::closing::{Next, see};
 use crate::commands::exit::Status;
 use crate::commands::job::matrix::{self as job, MatrixRequest};
+use crate::commands::job::stability;
+use crate::defects::stability::Verdict;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::duration::parse_duration;
 use crate::support::number::positive;
+use crate::support::stderr::progress;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
 Examples:
   # since which version is it slow?
   mulstringfuzz matrix slow.smt2 --solver z3@4.8.10 --solver z3@4.13.4 --solver z3@5.4.1 --limit 20s
+  # is my query unstable?
+  mulstringfuzz matrix query.smt2 --solver z3@4.12.2 --perturb 10 --out stability
   # all findings of a hunt: wrong answers and models
   mulstringfuzz matrix hunts/storm --answers --solver cvc5@1.0.3 --solver cvc5@1.4.2 --out versions";
 
@@ -58,6 +63,40 @@ pub struct MatrixArgs {
     /// Print the result as JSON
     #[arg(long, help_heading = "Output")]
     pub json: bool,
+}
+
+// The released `MatrixArgs` can get no further field. No doc comment: it would replace the subcommand's description.
+#[derive(Clone, Debug, clap::Args)]
+pub(crate) struct Perturbing {
+    /// Say whether each script is stable: run it with N random seeds, N renamings and N orders of its assertions. --out
+    /// then gets the table and the quickest and slowest form
+    #[arg(long, value_name = "N", conflicts_with = "answers", value_parser = clap::value_parser!(u32).range(1..=1000))]
+    perturb: Option<u32>,
+}
+
+impl Perturbing {
+    pub(crate) fn run(
+        &self,
+        args: &MatrixArgs,
+        interrupt: &Interrupt,
+        output: &mut dyn Write,
+    ) -> anyhow::Result<Status> {
+        let Some(count) = self.perturb else { return run(args, interrupt, output) };
+        let all = stability::run(&args.request(), count, interrupt)?;
+        let text = if args.json { serde_json::to_string_pretty(&all)? + "\n" } else { all.markdown() };
+        output.write_all(text.as_bytes()).context("cannot write the table")?;
+        see(args.out.as_ref().map(|out| out.join(stability::TABLE)));
+        match (all.rows.iter().position(|row| row.verdict == Verdict::Unstable), &args.out) {
+            (Some(row), Some(out)) => {
+                let ([quickest, slowest], solver) = (stability::files_of(&all, row, out), &all.rows[row].solver);
+                let next = Next::on("explain", &slowest).with("--against", [quickest.display()]);
+                next.with("--target", [solver]).with("--reference", [solver]).tell(args.profiles.as_deref());
+            }
+            (Some(_), None) => progress!("add --out DIR to get the quickest and the slowest form as files"),
+            (None, _) => {}
+        }
+        Ok(if all.interrupted { Status::Interrupted } else { Status::Done })
+    }
 }
 
 impl MatrixArgs {

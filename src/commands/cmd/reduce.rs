@@ -8,7 +8,7 @@ use std::time::Duration;
 use super::closing::{Next, see};
 use crate::commands::exit::Status;
 pub use crate::commands::job::reduce::Keep;
-use crate::commands::job::reduce::{self as job, GoodVersion, ReduceRequest};
+use crate::commands::job::reduce::{self as job, GoodVersion, Later, ReduceRequest};
 use crate::defects::reduce::strategy::Strategy;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::solvers::solver::process::Interrupt;
@@ -41,7 +41,8 @@ pub struct ReduceArgs {
     #[arg(value_name = "FILE")]
     pub file: PathBuf,
     /// The property to keep: `slow` (the target is slow, the reference quick), `result` (both answers), `crash` (with
-    /// its message), `invalid-model`, or `script:CMD` (CMD FILE ends with the same exit code as for the input)
+    /// its message), `invalid-model`, `unstable` (the target answers only some forms of the script), `memory` (the
+    /// target takes a gigabyte, the reference a tenth), or `script:CMD` (CMD FILE ends with the same exit code as for the input)
     #[arg(long, value_name = "PROPERTY")]
     pub keep: Keep,
     /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME"
@@ -120,6 +121,34 @@ pub struct ReduceArgs {
     pub json: bool,
 }
 
+/// The property of `--keep` if the released [`Keep`] has no name for it. That then says `slow`.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct LaterProperty(pub(crate) Option<Later>);
+
+pub(crate) fn with_later_properties(keep: clap::Arg) -> clap::Arg {
+    keep.value_parser(|text: &str| Later::named(text).map_or_else(|| text.parse(), |_| Ok(Keep::Slow)))
+}
+
+impl clap::FromArgMatches for LaterProperty {
+    fn from_arg_matches(matches: &clap::ArgMatches) -> Result<Self, clap::Error> {
+        Ok(LaterProperty(matches.get_raw("keep").and_then(|mut words| Later::named(words.next()?.to_str()?))))
+    }
+
+    fn update_from_arg_matches(&mut self, matches: &clap::ArgMatches) -> Result<(), clap::Error> {
+        Self::from_arg_matches(matches).map(|read| *self = read)
+    }
+}
+
+impl clap::Args for LaterProperty {
+    fn augment_args(command: clap::Command) -> clap::Command {
+        command
+    }
+
+    fn augment_args_for_update(command: clap::Command) -> clap::Command {
+        command
+    }
+}
+
 impl ReduceArgs {
     fn request(&self) -> ReduceRequest {
         ReduceRequest {
@@ -154,16 +183,17 @@ impl ReduceArgs {
 /// # Errors
 /// A file that cannot be read or lacks the property, a solver that is missing, a result that cannot be written.
 pub fn run(args: &ReduceArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
-    run_with(args, &GoodVersion::default(), interrupt, output)
+    run_with(args, None, &GoodVersion::default(), interrupt, output)
 }
 
 pub(crate) fn run_with(
     args: &ReduceArgs,
+    later: Option<Later>,
     good: &GoodVersion,
     interrupt: &Interrupt,
     output: &mut dyn Write,
 ) -> anyhow::Result<Status> {
-    let reduced = job::run_with(&args.request(), good, interrupt)?;
+    let reduced = job::run_with(&args.request(), later, good, interrupt)?;
     output.write_all(reduced.text.as_bytes())?;
     if args.json {
         writeln!(output, "{}", reduced.json()?)?;
@@ -171,9 +201,11 @@ pub(crate) fn run_with(
     say!("{}", reduced.words());
     if let Some(out) = args.out.as_ref().filter(|_| !reduced.is_interrupted()) {
         see([out.clone()]);
-        Next::on("matrix", out)
-            .with_solvers(&args.target, args.trusted.first().unwrap_or(&args.reference))
-            .tell(args.profiles.as_deref());
+        let next = match later {
+            Some(Later::Unstable) => Next::on("matrix --perturb 10", out).with("--solver", [&args.target]),
+            _ => Next::on("matrix", out).with_solvers(&args.target, args.trusted.first().unwrap_or(&args.reference)),
+        };
+        next.tell(args.profiles.as_deref());
     }
     Ok(if reduced.is_interrupted() { Status::Interrupted } else { Status::Done })
 }

@@ -6,9 +6,11 @@ use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use super::input::{read_script, with_query};
+use super::input::read;
+use super::users_script::Reader;
 use crate::defects::explain::explainer::{Explainer, Limits, Observed};
-use crate::defects::explain::{Explanation, FLAME_GRAPH, Location, Sampler};
+use crate::defects::explain::{Contrast, Explanation, FLAME_GRAPH, Instantiations, Location, Sampler};
+use crate::defects::oracle::all_commands::with_only;
 use crate::defects::oracle::prover::InstalledProver;
 use crate::defects::reduce::property::Meter;
 use crate::report;
@@ -65,25 +67,32 @@ pub fn run(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow::Result<Expla
 pub(crate) struct Explained {
     explanation: Explanation,
     location: Location,
+    against: Option<Contrast>,
+    quantifiers: Option<Instantiations>,
 }
 
 impl Explained {
     pub(crate) fn markdown(&self, has_graph: bool) -> String {
-        format!("{}\n{}", self.location.markdown(has_graph), self.explanation.markdown())
+        let further =
+            [self.against.as_ref().map(Contrast::markdown), self.quantifiers.as_ref().map(Instantiations::markdown)];
+        let sections = further.into_iter().flatten().chain([self.explanation.markdown()]);
+        sections.fold(self.location.markdown(has_graph), |all, section| format!("{all}\n{section}"))
     }
 
     pub(crate) fn json(&self) -> serde_json::Result<String> {
         let Explanation { where_time_goes, growth } = &self.explanation;
-        let json =
-            serde_json::json!({ "where_time_goes": where_time_goes, "growth": growth, "stuck": self.location.json() });
+        let json = serde_json::json!({ "where_time_goes": where_time_goes, "growth": growth, "stuck": self.location.json(),
+"against": self.against, "quantifiers": self.quantifiers });
         Ok(serde_json::to_string_pretty(&json)? + "\n")
     }
 }
 
 /// As [`run`], with where the solver is stuck.
 pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow::Result<Explained> {
-    let script = with_query(&args.file, read_script(&args.file)?.0)?;
-    let relative = args.against.as_deref().map(read_script).transpose()?.map(|(script, _)| script);
+    let reader = Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt);
+    let script = reader.slow_part(&args.file, &read(&args.file)?, args.limit)?;
+    let relative = args.against.as_deref().map(|file| reader.whole(file, &read(file)?)).transpose()?;
+    let relative = relative.map(|script| with_only(&script, &[]));
     if let Some(folder) = &args.out {
         // What cannot be written must show now, not after a minute of runs.
         std::fs::create_dir_all(folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
@@ -105,7 +114,10 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     };
     let (sampler, limit) = (Sampler::default(), args.limit.min(SAMPLED));
     let location = Location::of(&script, &target, reference.solver(), &sampler, limit, &Meter::default(), interrupt)?;
-    let explained = Explained { explanation, location };
+    let contrast = |fast| Contrast::of([&script, fast], &location, (&target, &sampler), limit, interrupt);
+    let against = relative.as_ref().map(contrast).transpose()?;
+    let quantifiers = Instantiations::of(&script, relative.as_ref(), &target, args.limit, interrupt)?;
+    let explained = Explained { explanation, location, against, quantifiers };
     if let Some(folder) = &args.out {
         report::write_growth(&explained.explanation.growth, folder)?;
         if let Some(graph) = explained.location.flame_graph() {

@@ -9,11 +9,13 @@ use std::time::Duration;
 use anyhow::{bail, ensure};
 use serde::Serialize;
 
-use crate::commands::job::input::{parsed, read, warn_of_escapes, with_query};
+use crate::commands::job::input::{read, warn_of_escapes, with_query};
 use crate::commands::job::instances::{Instance, instances_in, instances_of};
 use crate::commands::job::place::new_folder;
 use crate::commands::job::solvers::provers;
+use crate::commands::job::users_script::Reader;
 use crate::defects::matrix::{Cell, LeftOut, Matrix, Measure, Subject, Verdict};
+use crate::defects::oracle::all_commands::computes;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::NO_QUERY;
 use crate::report;
@@ -70,14 +72,7 @@ impl Row for RunRow {
 /// # Errors
 /// No script that can be read, a solver that is named twice or cannot be got, or a result that cannot be written.
 pub fn run(args: &MatrixRequest, interrupt: &Interrupt) -> anyhow::Result<Matrix> {
-    refuse_twice(args.solvers.iter().map(ToString::to_string))?;
-    let (subjects, left_out) = read_all(args)?;
-    if let Some(folder) = &args.out {
-        new_folder(folder)?;
-    }
-    let profiles = known_profiles(args.profiles.as_deref(), &Cache::locate()?)?;
-    let provers = provers(&args.solvers, &profiles, interrupt)?;
-    refuse_twice(provers.iter().map(|prover| prover.name().to_owned()))?;
+    let Prepared { subjects, left_out, provers } = prepared(args, interrupt)?;
     let matrix = Matrix { left_out, ..measured(args, &subjects, &provers, interrupt)? };
     if let Some(folder) = &args.out {
         if !matrix.rows.is_empty() {
@@ -87,6 +82,26 @@ pub fn run(args: &MatrixRequest, interrupt: &Interrupt) -> anyhow::Result<Matrix
         write_atomically(&folder.join("matrix.json"), serde_json::to_string_pretty(&matrix)?.as_bytes())?;
     }
     Ok(matrix)
+}
+
+/// What is run, and on what.
+pub(super) struct Prepared {
+    pub(super) subjects: Vec<Subject>,
+    pub(super) left_out: Vec<LeftOut>,
+    pub(super) provers: Vec<InstalledProver>,
+}
+
+/// Reads the scripts, makes the folder of the results, and gets the solvers.
+pub(super) fn prepared(args: &MatrixRequest, interrupt: &Interrupt) -> anyhow::Result<Prepared> {
+    refuse_twice(args.solvers.iter().map(ToString::to_string))?;
+    let (subjects, left_out) = read_all(args, &Reader::new(&args.solvers, args.profiles.as_deref(), interrupt))?;
+    if let Some(folder) = &args.out {
+        new_folder(folder)?;
+    }
+    let profiles = known_profiles(args.profiles.as_deref(), &Cache::locate()?)?;
+    let provers = provers(&args.solvers, &profiles, interrupt)?;
+    refuse_twice(provers.iter().map(|prover| prover.name().to_owned()))?;
+    Ok(Prepared { subjects, left_out, provers })
 }
 
 /// Runs all on all; each run is kept as it ends.
@@ -138,14 +153,14 @@ fn keep_apart(args: &MatrixRequest, subjects: &[Subject], instance: &str, messag
 }
 
 /// Reads the scripts, and says of the others why they cannot be read: one of these keeps none of the others from being run.
-fn read_all(args: &MatrixRequest) -> anyhow::Result<(Vec<Subject>, Vec<LeftOut>)> {
+fn read_all(args: &MatrixRequest, reader: &Reader<'_>) -> anyhow::Result<(Vec<Subject>, Vec<LeftOut>)> {
     for path in &args.defects {
         let words = "holds no scripts: it contains no .smt2 files";
         ensure!(!instances_in(path, false)?.is_empty(), "{} {words}", path.display());
     }
     let (mut subjects, mut left_out) = (Vec::new(), Vec::new());
     for instance in instances_of(&args.defects, false)? {
-        match read_subject(&instance, args.answers) {
+        match read_subject(&instance, args.answers, reader) {
             Ok(subject) => subjects.push(subject),
             Err(error) => left_out.push(LeftOut { instance: instance.name, reason: format!("{error:#}") }),
         }
@@ -159,12 +174,13 @@ fn read_all(args: &MatrixRequest) -> anyhow::Result<(Vec<Subject>, Vec<LeftOut>)
 }
 
 /// Reads a script, and if it is wanted the assignment that a hunt has left beside it. One that cannot be read proves nothing.
-fn read_subject(instance: &Instance, with_assignment: bool) -> anyhow::Result<Subject> {
+fn read_subject(instance: &Instance, with_assignment: bool, reader: &Reader<'_>) -> anyhow::Result<Subject> {
     let (file, text) = (instance.best(), read(&instance.best())?);
-    let script = parsed(&file, &text)?;
+    let script = reader.whole(&file, &text)?;
     // Solvers say something of nothing, too.
     ensure!(!script.commands.is_empty(), "{} holds no command: expected a script", file.display());
-    let script = with_query(&file, script)?;
+    let is_timed = !with_assignment && script.commands.iter().any(computes);
+    let script = if is_timed { script } else { with_query(&file, script)? };
     if instance.reduced.is_none() {
         warn_of_escapes(&file, &text, "(set-info :smt-lib-version VERSION)");
     }

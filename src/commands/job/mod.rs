@@ -25,6 +25,8 @@ pub(crate) mod recorded;
 pub mod reduce;
 pub mod similarity;
 pub(crate) mod solvers;
+pub(crate) mod stability;
+pub(crate) mod users_script;
 pub(crate) mod triage;
 
 use std::io::Write;

@@ -1,11 +1,13 @@
 //! A reduction: a small script that keeps what is wrong with a large one, and what is known of it then.
 
 mod good;
+mod input;
 mod keep;
 mod opposed;
 mod result;
 mod slow;
 mod summary;
+mod unstable;
 
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
@@ -17,15 +19,15 @@ use anyhow::{Context, bail, ensure};
 
 pub(crate) use good::GoodVersion;
 pub use keep::Keep;
+pub(crate) use keep::Later;
 pub use result::Reduced;
 use result::{check_place, write_best};
 use summary::CrashTime;
 
 use crate::commands::console::{Console, is_terminal};
-use crate::commands::job::input::{dialect_in_run, dialect_of, read, with_query};
+use crate::commands::job::input::{dialect_of, read};
 use crate::commands::job::patterns::patterns_at;
-use crate::defects::known::{self, Modulo, Pattern};
-use crate::defects::oracle::model::{remove_options_of_meaning, remove_printing};
+use crate::defects::known::{Modulo, Pattern};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::property::{
@@ -36,14 +38,13 @@ use crate::defects::reduce::size::Size;
 use crate::defects::reduce::strategy::{Freedom, Strategy};
 use crate::defects::reduce::{Plan, Reduction, reduce};
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse, parse_lenient};
+use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::{Cache, find_working, known_profiles};
 use crate::support::duration::format_duration;
-use crate::support::number::counted;
 use crate::support::stderr::say;
 use crate::support::storage::write_atomically;
 
@@ -113,6 +114,7 @@ pub struct ReduceRequest {
 #[derive(Clone, Copy)]
 struct Workshop<'a> {
     good: &'a GoodVersion,
+    later: Option<Later>,
     args: &'a ReduceRequest,
     input: &'a Script,
     /// The part of the input that is reduced.
@@ -135,30 +137,20 @@ struct Workshop<'a> {
 /// # Errors
 /// A file that cannot be read or lacks the property, a solver that is missing, a result that cannot be written.
 pub fn run(args: &ReduceRequest, interrupt: &Interrupt) -> anyhow::Result<Reduced> {
-    run_with(args, &GoodVersion::default(), interrupt)
+    run_with(args, None, &GoodVersion::default(), interrupt)
 }
 
-pub(crate) fn run_with(args: &ReduceRequest, good: &GoodVersion, interrupt: &Interrupt) -> anyhow::Result<Reduced> {
+pub(crate) fn run_with(
+    args: &ReduceRequest,
+    later: Option<Later>,
+    good: &GoodVersion,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Reduced> {
     check_limits(args)?;
     check_trusted(args)?;
-    let name = args.file.display().to_string();
     let text = read(&args.file)?;
-    let mut script = parse_lenient(&text, &name, &ParseOptions { dialect: dialect_in_run(&args.file, &text) })?;
-    if matches!(args.keep, Keep::Slow | Keep::Answer(Keeps::Result)) {
-        // A solver that has no model to print would seem to refuse the script.
-        remove_printing(&mut script);
-        script = with_query(&args.file, script)?;
-    }
-    if args.keep == Keep::Answer(Keeps::Result) {
-        remove_options_of_meaning(&mut script);
-    }
     let known = patterns_at(&args.known)?;
-    if let Some((without, replaced)) = known::neutralised(&script, &known, known::Numbers::Same) {
-        for (pattern, terms) in replaced {
-            say!("{name}: {} occurs: {} became variables", pattern.name.as_str(), counted(terms, "term"));
-        }
-        script = without;
-    }
+    let script = input::script(args, later, &text, &known, interrupt)?;
     check_place(args)?;
     let pool = crate::support::threads::thread_pool(args.jobs.get())?;
     let shop = Workshop {
@@ -171,6 +163,7 @@ pub(crate) fn run_with(args: &ReduceRequest, good: &GoodVersion, interrupt: &Int
         meter: &Meter::default(),
         pool: &pool,
         good,
+        later,
         interrupt,
         console: &if is_terminal() { Console::new(0) } else { Console::silent() },
     };
@@ -220,6 +213,7 @@ impl Workshop<'_> {
         self.console.status("checking the input");
         match &args.keep {
             Keep::Script(command) => self.keep_exit_code(command),
+            Keep::Slow if self.later == Some(Later::Unstable) => self.keep_unstable(&self.find(&args.target)?),
             Keep::Slow => {
                 let (target, reference) = (self.find(&args.target)?, self.find(&args.reference)?);
                 let stuck = stuck_query(self.script, &target, &reference, args.limit(), self.interrupt)?

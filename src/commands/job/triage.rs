@@ -129,7 +129,7 @@ pub(super) fn triaged(
     deadline: Option<Instant>,
 ) -> anyhow::Result<List> {
     interrupt.until(deadline, |halt| {
-        let inputs = run.is_none().then(|| gather::inputs(args)).transpose()?;
+        let inputs = run.is_none().then(|| gather::inputs(args, halt)).transpose()?;
         // What cannot be written must show now, not after runs.
         fs::create_dir_all(&args.out).map_err(|source| NotWritten { path: args.out.clone(), source })?;
 
@@ -138,7 +138,9 @@ pub(super) fn triaged(
         let (mut store, run) =
             match run.as_ref().map(|run| store_of_run(run.root(), &args.out, &session, halt)).transpose()?.flatten() {
                 Some(store) => (store, run),
-                None => (gather::store(args, inputs.map_or_else(|| gather::inputs(args), Ok)?, &session, halt)?, None),
+                None => {
+                    (gather::store(args, inputs.map_or_else(|| gather::inputs(args, halt), Ok)?, &session, halt)?, None)
+                }
             };
         store.save()?;
         let taken_over = if run.is_some() { 0 } else { store.defects().count() };

@@ -154,7 +154,7 @@ fn examined(root: &Path, folders: &[(PathBuf, DefectRecord)], setting: &Setting)
         }
         if is_confirmed {
             let (script, report) = (Stored(reported.unwrap_or(found)), evidence_in(&read(REPORT).unwrap_or_default()));
-            store.note(id, Fact::Judged(Box::new(Judgement { script, verdict: None, report })));
+            store.note(id, Fact::Judged(Box::new(Judgement { script, verdict: None, report, comparison: None })));
             store.note(id, Fact::Numbered(record.number));
         }
         if let Some((ran, runs)) =
@@ -215,7 +215,12 @@ pub(crate) fn from_list(store: &mut Store, folder: &Path) {
         let verdict = Some(Verdict::Confirmed(Box::new(confirmed)));
         store.note(
             id,
-            Fact::Judged(Box::new(Judgement { script: Stored(reported), verdict, report: evidence_in(&report) })),
+            Fact::Judged(Box::new(Judgement {
+                script: Stored(reported),
+                comparison: None,
+                verdict,
+                report: evidence_in(&report),
+            })),
         );
         if keeps_numbers {
             store.note(id, Fact::Numbered(defect.number as u32));

@@ -29,7 +29,19 @@ impl Issue<'_> {
         let Issue { defect: Defect { title, instance, members, .. }, confirmed, machine, family, logic, versions } =
             *self;
         let found_bytes = members.first().map(|member| member.found.bytes);
-        let issue = issue::Issue { title, instance, found_bytes, confirmed, machine, family, logic, versions };
-        issue.markdown(&issue.history(None))
+        let is_reduced = members.first().is_some_and(|member| member.reduced.is_some() && !member.unfinished);
+        let issue = issue::Issue {
+            title,
+            instance,
+            found_bytes,
+            is_reduced,
+            is_fuzzed: true,
+            confirmed,
+            machine,
+            family,
+            logic,
+            versions,
+        };
+        issue.markdown(&issue.history(None, None))
     }
 }

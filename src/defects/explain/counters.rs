@@ -6,17 +6,20 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::all_commands::with_only;
 use crate::defects::reduce::property::Meter;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::written::text_for;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::{Interrupt, Limits};
+use crate::solvers::solver::process::{Interrupt, Limits, Stopped};
 #[doc(hidden)]
 pub use crate::solvers::solver::statistics::statistics;
 
 /// The two limits, in milliseconds.
 pub(super) const LIMITS: [u64; 2] = [50, 200];
 /// CPU time after which a solver that ignores its own limit is stopped.
-const PATIENCE: Duration = Duration::from_secs(1);
+pub(super) const PATIENCE: Duration = Duration::from_secs(1);
 const MOST_LISTED: usize = 12;
 /// Parts of the names of counters that grow whatever is slow.
 const GENERIC: [&str; 6] = ["alloc", "rlimit", "resource::", "memory", "::ee::", "cvc5::"];
@@ -35,11 +38,7 @@ pub(super) fn growing(
     meter: &Meter,
     interrupt: &Interrupt,
 ) -> Result<Vec<Counter>, OracleError> {
-    let option = match solver.profile.family() {
-        family if family.starts_with("z3") => "timeout",
-        family if family.starts_with("cvc") => "tlimit-per",
-        _ => return Ok(Vec::new()),
-    };
+    let Some(option) = time_option(solver) else { return Ok(Vec::new()) };
     let body = text.trim_end().trim_end_matches("(exit)");
     let at = |limit: u64| {
         let text = format!("(set-option :{option} {limit})\n{body}\n(get-info :all-statistics)\n");
@@ -49,6 +48,43 @@ pub(super) fn growing(
     };
     let early = at(LIMITS[0])?;
     Ok(if early.is_empty() { Vec::new() } else { grown(&early, at(LIMITS[1])?) })
+}
+
+/// The option by which a solver limits the milliseconds of each query.
+pub(super) fn time_option(solver: &Solver) -> Option<&'static str> {
+    match solver.profile.family() {
+        family if family.starts_with("z3") => Some("timeout"),
+        family if family.starts_with("cvc") => Some("tlimit-per"),
+        _ => None,
+    }
+}
+
+/// The command that sets a time limit which the solver then ignores, if it does. Reading is not limited, so it must be quick.
+pub(super) fn ignored_limit(
+    solver: &Solver,
+    script: &Script,
+    meter: &Meter,
+    interrupt: &Interrupt,
+) -> Result<Option<String>, OracleError> {
+    let (Some(option), 1) = (time_option(solver), script.queries().count()) else { return Ok(None) };
+    let command = format!("(set-option :{option} {})", LIMITS[0]);
+    let runs_out = |script: &Script, limit: Duration| {
+        let text = format!("{command}\n{}", text_for(script, solver).unwrap_or_default());
+        let (answer, run) = solver.solve(&text, &Limits::cpu(limit.as_secs_f64()), interrupt)?;
+        meter.charge(run.cpu_seconds);
+        if answer == Answer::Interrupted {
+            Err(OracleError::Interrupted)
+        } else {
+            Ok(run.stopped == Some(Stopped::Cpu))
+        }
+    };
+    let mut script = with_only(script, &[]);
+    script.commands.retain(|it| !it.is_other(&format!("set-option :{option} ")));
+    if !runs_out(&script, PATIENCE)? {
+        return Ok(None);
+    }
+    script.commands.retain(|it| !it.is_query());
+    Ok((!runs_out(&script, PATIENCE / 4)?).then_some(command))
 }
 
 fn grown(early: &BTreeMap<String, u64>, late: BTreeMap<String, u64>) -> Vec<Counter> {

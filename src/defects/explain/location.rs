@@ -32,6 +32,9 @@ pub(crate) struct Location {
     /// The reference and its stacks, if it is another version of the target.
     reference: Option<(String, Stacks)>,
     counters: Vec<Counter>,
+    /// The command of a time limit that the target ignores.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    ignored_limit: Option<String>,
     /// Terms that show a missing rewrite, each with what the target and the reference simplify it to.
     #[serde(default)]
     pub(crate) rewrites: Vec<[String; 3]>,
@@ -56,17 +59,37 @@ impl Location {
         let text = |solver| text_for(script, solver).unwrap_or_default();
         let sample = |solver| sampler.sample(solver, &text(solver), limit, meter, interrupt);
         let beside = are_versions(target, reference).then(|| sample(reference)).transpose()?.and_then(Result::ok);
+        let (stacks, counters) = (sample(target)?, counters::growing(target, &text(target), meter, interrupt)?);
+        // A solver that has printed counters has kept its limit.
+        let ignored_limit =
+            if counters.is_empty() { counters::ignored_limit(target, script, meter, interrupt)? } else { None };
         Ok(Location {
             target: target.label(),
-            stacks: sample(target)?,
+            stacks,
+            ignored_limit,
             reference: beside.map(|stacks| (reference.label(), stacks)),
-            counters: counters::growing(target, &text(target), meter, interrupt)?,
+            counters,
             rewrites: Vec::new(),
         })
     }
 
     pub(crate) fn function(&self) -> Option<&str> {
         self.stacks.as_ref().ok().filter(|stacks| stacks.samples() >= LEAST_SAMPLES)?.looping_function()
+    }
+
+    /// Drops the stacks of a target that gives up: they show its start, and no loop.
+    pub(crate) fn forget_stacks(&mut self) {
+        (self.stacks, self.reference) = (Err("it gives up instead of looping".to_owned()), None);
+    }
+
+    pub(super) fn stacks(&self) -> Option<&Stacks> {
+        self.stacks.as_ref().ok()
+    }
+
+    /// The sentence that says that the target ignores its own time limit, if it does.
+    pub(crate) fn ignored_limit(&self) -> Option<String> {
+        let (command, seconds) = (code(self.ignored_limit.as_ref()?), counters::PATIENCE.as_secs());
+        Some(format!("The solver ignores its own timeout: with {command} it still runs after {seconds} s of CPU time."))
     }
 
     pub(crate) fn flame_graph(&self) -> Option<String> {
@@ -88,6 +111,7 @@ impl Location {
             "functions": self.listed().into_iter().map(function).collect::<Vec<_>>(),
             "not_sampled": self.stacks.as_ref().err(),
             "counters": self.counters,
+            "ignores_timeout": self.ignored_limit.is_some(),
         })
     }
 
@@ -133,6 +157,9 @@ impl Location {
     }
 
     fn write_counters(&self, out: &mut String) -> fmt::Result {
+        if let Some(sentence) = self.ignored_limit() {
+            return writeln!(out, "\n{sentence}");
+        }
         if self.counters.is_empty() {
             return writeln!(out, "\nThe solver printed no counter that grows.");
         }
@@ -157,6 +184,7 @@ mod tests {
             stacks: Ok(stacks(&[("main;split", 30), ("main", 10)])),
             reference: Some(("old".into(), stacks(&[("main", 4)]))),
             counters: vec![Counter { name: "splits".into(), values: [3, 40] }],
+            ignored_limit: None,
             rewrites: Vec::new(),
         };
         assert_eq!(location.function(), Some("split"));

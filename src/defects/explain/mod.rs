@@ -6,6 +6,7 @@
 pub mod growth;
 pub(crate) mod variants;
 
+mod contrast;
 mod counters;
 pub(crate) mod explainer;
 mod location;
@@ -14,9 +15,11 @@ pub(crate) mod stacks;
 mod fit;
 mod hot;
 mod names;
+mod quantifiers;
 mod rank;
 mod scaling;
 
+pub(crate) use contrast::Contrast;
 #[doc(hidden)]
 pub use counters::statistics;
 pub use fit::{Fit, Form, Law};
@@ -24,6 +27,7 @@ pub use growth::{Along, Growth, Measured, Point, Scaling};
 pub use hot::{Hot, RunTotals, hot};
 pub(crate) use location::{FLAME_GRAPH, Location, are_versions};
 pub(crate) use names::{function_of, readable};
+pub(crate) use quantifiers::Instantiations;
 pub use rank::{HotFunction, HotLine, Ranking};
 pub(crate) use sampler::Sampler;
 #[doc(hidden)]

@@ -1,10 +1,9 @@
 //! What a bisection adds to the defect stores that its scripts come from.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use super::history::Verdict;
-use super::suite::Files;
 use crate::defects::reports::Culprit;
 use crate::defects::store::{Entry, Fact, Store};
 use crate::support::storage::names;
@@ -16,13 +15,16 @@ const DEEPEST: usize = 5;
 pub(crate) type Culprits = BTreeMap<String, Culprit>;
 
 /// The culprits for each folder with a store.
-pub(crate) fn by_store(verdicts: &[Verdict<'_>], files: &dyn Files) -> anyhow::Result<BTreeMap<PathBuf, Culprits>> {
+pub(crate) fn by_store(
+    verdicts: &[Verdict<'_>],
+    read: &dyn Fn(&Path) -> anyhow::Result<String>,
+) -> anyhow::Result<BTreeMap<PathBuf, Culprits>> {
     let mut all = BTreeMap::<PathBuf, Culprits>::new();
     for Verdict { test, culprit, .. } in verdicts {
         let Ok(culprit) = culprit else { continue };
         let file = std::path::absolute(&test.file)?;
         if let Some(home) = file.ancestors().take(DEEPEST + 1).find(|it| it.join(names::STORE).is_file()) {
-            all.entry(home.to_owned()).or_default().insert(files.text(&test.file)?, culprit.clone());
+            all.entry(home.to_owned()).or_default().insert(read(&test.file)?, culprit.clone());
         }
     }
     Ok(all)

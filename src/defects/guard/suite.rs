@@ -9,6 +9,7 @@ use serde::Deserialize;
 
 use super::test::Test;
 use crate::defects::hunt::outcome::Defect as Finding;
+use crate::defects::oracle::all_commands::{computes, with_only};
 use crate::defects::oracle::correctness::Kind;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::store::Store;
@@ -29,7 +30,7 @@ const FINDING_JSON: &str = "finding.json";
 pub(crate) trait Files {
     fn text(&self, file: &Path) -> anyhow::Result<String>;
 
-    /// The script that `text` is. It has a query.
+    /// The script that `text` is. It has a query, or another command that may take long.
     fn script(&self, file: &Path, text: &str) -> anyhow::Result<Script>;
 
     fn scripts_in(&self, folder: &Path) -> anyhow::Result<Vec<PathBuf>>;
@@ -83,7 +84,8 @@ impl Suite<'_> {
         let mut test = Test {
             name,
             file: file.to_owned(),
-            script,
+            script: with_only(&script, &[]),
+            whole: script.commands.iter().any(computes).then_some(script),
             expected,
             options: directives(&text, "COMMAND-LINE:")
                 .take(1)
@@ -92,11 +94,15 @@ impl Suite<'_> {
                 .collect(),
             limit: LIMIT,
             checks_model: true,
+            checks_memory: false,
             found_in: None,
         };
         if let Some(confirmed) = folder.and_then(report_in).and_then(|report| report.confirmed) {
             // What is only slower may be answered just after the limit.
             test.limit = confirmed.settings.search_limit / if confirmed.answered_after().is_some() { 2 } else { 1 };
+            if confirmed.gigabytes().is_some() {
+                (test.limit, test.checks_memory) = (confirmed.settings.confirm_limit, true);
+            }
             (test.checks_model, test.found_in) = (false, confirmed.target.parse().ok());
             test.expected.pop();
             test.expected.push(confirmed.verification.is_verified().then_some(confirmed.answer));

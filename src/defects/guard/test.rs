@@ -6,6 +6,8 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::all_commands::{AllCommands, SlowCommand};
+use crate::defects::oracle::candidate::MUCH_MEMORY;
 use crate::defects::oracle::model::has_option_of_meaning;
 use crate::defects::oracle::model_search::ModelSearch;
 use crate::defects::oracle::prover::{Prover, Question};
@@ -24,7 +26,10 @@ const IMPLIED: [&str; 4] = ["--incremental", "-i", "--arrays-exp", "--check-mode
 pub(crate) struct Test {
     pub(crate) name: String,
     pub(crate) file: PathBuf,
+    /// Without the commands that only print.
     pub(crate) script: Script,
+    /// With those of them that may take long, if it has any.
+    pub(crate) whole: Option<Script>,
     /// The right answer to each query, where it is known.
     pub(crate) expected: Vec<Option<Answer>>,
     /// The solver options for which the script states those answers.
@@ -32,6 +37,8 @@ pub(crate) struct Test {
     pub(crate) limit: Duration,
     /// Whether the model of a `sat` is part of the test.
     pub(crate) checks_model: bool,
+    /// Whether a solver fails that takes much memory.
+    pub(crate) checks_memory: bool,
     /// The solver that the defect was found in.
     pub(crate) found_in: Option<SolverSpec>,
 }
@@ -63,7 +70,8 @@ impl Test {
             return Ok(Tested { outcome: Outcome::Error, detail, seconds: 0.0 });
         }
         let question = Question { script, seed: None, limit: *limit, check_model: false };
-        let reply = solver.ask(&question, interrupt)?;
+        let AllCommands { reply, slow } =
+            AllCommands::of(self.whole.as_ref().unwrap_or(script), solver, *limit, interrupt)?;
         let (answers, ended) =
             (reply.answers(script), |outcome, detail| Ok(Tested { outcome, detail, seconds: reply.timed.cpu_seconds }));
         let is_judged = self.checks_model && !has_option_of_meaning(script);
@@ -103,6 +111,21 @@ impl Test {
                 }
                 _ => return ended(Outcome::Fail, format!("{answer}{place}")),
             }
+        }
+        if self.checks_memory && reply.timed.peak_memory_bytes >= MUCH_MEMORY {
+            return ended(Outcome::Fail, format!("takes {} MB", reply.timed.peak_memory_bytes / 1_000_000));
+        }
+        if let Some(SlowCommand { text, stopped: Some(run), .. }) = &slow {
+            let why = match &run.answer {
+                Answer::Timeout => format!("{text} does not end in {} s", limit.as_secs_f64()),
+                other => format!("{other} in {text}"),
+            };
+            return ended(Outcome::Fail, why);
+        }
+        if answers.is_empty() {
+            let is_done = matches!(reply.timed.answer, Answer::Unknown(_));
+            let detail = if is_done { "done".to_owned() } else { reply.timed.answer.to_string() };
+            return ended(if is_done { Outcome::Pass } else { Outcome::Error }, detail);
         }
         if is_judged && answers == [Answer::Sat] {
             let said = Testimony::of(solver, script, *limit, interrupt)?;

@@ -3,14 +3,20 @@
 use std::time::Duration;
 
 use super::{Cell, Measure, Row, Verdict};
+use crate::defects::oracle::all_commands::AllCommands;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::{NO_QUERY, listed};
+use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::is_same_file;
 use crate::solvers::solver::profile::Version;
 
 /// What the detail of a cell begins with if the script has several queries.
 pub(super) const QUERY: &str = "query ";
+
+/// The result of a script that has no query, if all its commands end.
+const DONE: &str = "done";
 
 /// One solver on one instance.
 pub(super) struct Run {
@@ -38,6 +44,30 @@ impl Run {
             (cell.verdict, cell.detail) = (Verdict::Unclear, "not reached".to_owned());
         }
         Run { cells, answers }
+    }
+
+    pub(super) fn of_all_commands(script: &Script, AllCommands { reply, slow }: &AllCommands, limit: Duration) -> Self {
+        let mut run = match slow.as_ref().and_then(|it| it.stopped.as_ref()) {
+            Some(stopped) => Cell::of(stopped, limit).into(),
+            None if script.queries().next().is_some() => Run::of(&reply.timed, reply.answers(script), limit),
+            None if matches!(reply.timed.answer, Answer::Unknown(_)) => Cell {
+                result: DONE,
+                detail: String::new(),
+                seconds: reply.timed.cpu_seconds,
+                verdict: Verdict::Answers,
+            }
+            .into(),
+            None => Cell::of(&reply.timed, limit).into(),
+        };
+        if let Some(slow) = slow {
+            for cell in &mut run.cells {
+                cell.detail = match cell.verdict {
+                    Verdict::Fails => format!("{} in {}", cell.detail, slow.text),
+                    _ => format!("the slow command is {}", slow.text),
+                };
+            }
+        }
+        run
     }
 
     fn at(&self, query: usize) -> Cell {
@@ -97,8 +127,13 @@ impl Row {
         };
         let bad = (0..cells.len()).find(|&index| is(index, true));
         let good_after = |bad: usize| (bad..cells.len()).find(|&index| is(index, false) && follows(bad, index));
+        // A program cannot regress from itself, whatever its seed and options are.
+        let precedes = |early: usize, late: usize| {
+            let files = provers[early].executable().zip(provers[late].executable());
+            follows(early, late) && !files.is_some_and(|(one, other)| is_same_file(one, other))
+        };
         let regression = (0..cells.len())
-            .find(|&late| is(late, true) && (0..late).any(|early| is(early, false) && follows(early, late)));
+            .find(|&late| is(late, true) && (0..late).any(|early| is(early, false) && precedes(early, late)));
         let named = |index: usize| provers[index].name().to_owned();
         Row {
             instance: instance.to_owned(),

@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 use super::row::QUERY;
 use super::{Cell, LeftOut, Matrix, Row, Verdict};
 use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::seed;
 use crate::support::markdown::{plain, plain_cell};
 use crate::support::number::counted;
 
@@ -45,6 +46,13 @@ impl Matrix {
         }
         writeln!(out, "\nCPU seconds; `>` means no answer within {} s.", self.limit_seconds)?;
         for row in &self.rows {
+            if let Some(solver) = self.unstable_on(row) {
+                let (instance, solver) = (plain(&row.instance), plain(&solver));
+                writeln!(
+                    out,
+                    "{instance} is unstable: {solver} answers it only with some random seeds. --perturb 10 counts them."
+                )?;
+            }
             if let Some((one, other)) = &row.contradiction {
                 writeln!(out, "{}: {one} and {other} contradict each other, marked with `!`.", plain(&row.instance))?;
             }
@@ -66,6 +74,21 @@ impl Matrix {
             writeln!(out, "\n{runs} failed with an internal error in mulstringfuzz: please report it.")?;
         }
         Ok(())
+    }
+
+    /// A solver that is good with one random seed and bad with another.
+    fn unstable_on(&self, row: &Row) -> Option<String> {
+        let unseeded =
+            |name: &str| name.split(' ').filter(|it| seed::named_by(it).is_none()).collect::<Vec<_>>().join(" ");
+        let those = |is_bad| -> Vec<String> {
+            let cells = row.cells.iter().zip(&self.solvers);
+            cells
+                .filter(|(cell, _)| cell.verdict.is_bad(self.measure) == Some(is_bad))
+                .map(|it| unseeded(it.1))
+                .collect()
+        };
+        let good = those(false);
+        those(true).into_iter().find(|it| self.measure == super::Measure::Time && good.contains(it))
     }
 
     /// The reason of each error, crash and wrong answer, and which of several queries a row shows.

@@ -1,10 +1,13 @@
 //! Which evaluated instances are defects: the suspicion, its confirmation with evidence, and its report; and which
 //! solvers are wrong.
 
+pub(crate) mod all_commands;
 pub mod candidate;
 pub(crate) mod caveats;
+pub(crate) mod comparison;
 pub mod correctness;
 pub(crate) mod evidence;
+pub(crate) mod forms;
 pub mod machine;
 pub mod model;
 pub(crate) mod model_search;

@@ -1,6 +1,7 @@
 //! What a script asks: its questions alone, its question for a model, and a reference's model as a script of its own, in which
 //! the values that it gives are asserted.
 
+use super::all_commands::computes;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::expression::expression_length;
 use crate::smt::smtlib::parser::{self, ParseOptions};
@@ -19,7 +20,7 @@ pub struct Model {
 /// The script that asks for the values of all declared constants; `None` if there are none, or if it declares
 /// functions, whose interpretation no list of values can hold.
 pub fn asking_for_values(script: &Script) -> Option<Script> {
-    if script.declarations().any(|declaration| !declaration.parameters.is_empty()) {
+    if has_unread_query(script) || script.declarations().any(|declaration| !declaration.parameters.is_empty()) {
         return None;
     }
     let mut asking = single_question(script);
@@ -31,6 +32,11 @@ pub fn asking_for_values(script: &Script) -> Option<Script> {
     asking.commands.insert(0, Command::Other(Symbol::new("(set-option :produce-models true)")));
     asking.commands.push(Command::GetValue(terms));
     Some(asking)
+}
+
+/// Whether a model of its assertions says nothing about its answer.
+pub(super) fn has_unread_query(script: &Script) -> bool {
+    script.commands.iter().any(Command::is_unread_query)
 }
 
 /// Whether the script forgets what it asserted before.
@@ -115,6 +121,16 @@ pub fn remove_printing(script: &mut Script) {
     });
 }
 
+/// The same, but the commands that may take a solver long stay, and so does the option that they need.
+pub(crate) fn remove_idle_printing(script: &mut Script) {
+    script.commands.truncate(script.commands.iter().position(|command| command.is_other("exit")).unwrap_or(usize::MAX));
+    script.commands.retain(|command| match command {
+        _ if computes(command) || command.is_other("set-option :produce-models") => true,
+        _ if command.is_other("set-option") => is_option_of_solver(command),
+        _ => !only_prints(command),
+    });
+}
+
 /// The script as every solver takes it: without options, which belong to one solver, and with the standard's question in
 /// place of one with a tactic. `None` if it has neither.
 pub fn without_own_options(script: &Script) -> Option<Script> {
@@ -190,6 +206,7 @@ pub fn asking_as(script: &Script, how: &ModelQuestion) -> Option<Script> {
         || questions > 1
         || script.is_incremental()
         || resets(script)
+        || has_unread_query(script)
         || script.commands.iter().any(assumes)
     {
         return None;

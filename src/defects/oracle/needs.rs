@@ -5,6 +5,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::all_commands::computes;
 use super::model::is_option_of_solver;
 use super::queries::alone;
 use crate::smt::operator::declarations::tidy;
@@ -23,6 +24,8 @@ pub(crate) enum Need {
     /// `push`, or several queries.
     Incremental,
     Recursion,
+    /// The name of a command that is no query, such as `get-value`.
+    Command(String),
 }
 
 impl Need {
@@ -41,6 +44,10 @@ impl Need {
         Some(match command {
             Command::CheckSatAssuming(_) => Need::Assumptions,
             Command::DefineRecursive(_) => Need::Recursion,
+            Command::GetValue(_) => Need::Command("get-value".to_owned()),
+            Command::Other(text) if computes(command) => {
+                Need::Command(text.as_str().split(['(', ')', ' ', '\n']).find(|it| !it.is_empty())?.to_owned())
+            }
             Command::Other(text) if is_option_of_solver(command) => Need::Option(words(text.as_str())),
             Command::Other(text) if command.has_tactic() => Need::Tactic(words(text.as_str())),
             _ if command.is_objective() => Need::Objective,
@@ -78,7 +85,7 @@ fn declared(Definition { name, parameters, sort, .. }: &Definition) -> Command {
 impl fmt::Display for Need {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&match self {
-            Need::Option(command) | Need::Tactic(command) => code(command),
+            Need::Option(command) | Need::Tactic(command) | Need::Command(command) => code(command),
             Need::Objective => "an objective".to_owned(),
             Need::SoftAssertion => "a soft assertion".to_owned(),
             Need::Assumptions => "an assumption".to_owned(),
@@ -113,6 +120,6 @@ mod tests {
             assert_eq!(needs.iter().map(Need::to_string).collect::<Vec<_>>(), [named]);
             assert_eq!(needs[0].removed_from(&script(with)), script(without), "{with}");
         }
-        assert!(Need::all_of(&script("(set-option :produce-models true)P;(check-sat)(get-model)")).is_empty());
+        assert!(Need::all_of(&script("(set-option :produce-models true)P;(check-sat)(get-info :name)")).is_empty());
     }
 }

@@ -13,7 +13,7 @@ pub(super) use ledger::Ledger;
 pub use ledger::{RunRow, Step};
 
 use super::OracleError;
-use super::candidate::{Failing, REFERENCE_SHARE, failing, is_quick};
+use super::candidate::{Failing, REFERENCE_SHARE, failing, is_quick, takes_much_memory};
 use super::caveats::is_beyond_judgement;
 use super::profile::{PROFILE_SEEDS, SeedProfile};
 use super::prover::{Prover, Question};
@@ -83,9 +83,19 @@ impl Confirmed {
         answered.map(|row| row.timed.cpu_seconds).reduce(f64::min)
     }
 
-    /// `no-answer`, `slower` or `gives-up`.
+    /// The fewest gigabytes that the target took, if memory and not time is its defect.
+    pub(crate) fn gigabytes(&self) -> Option<f64> {
+        let reference = self.runs.iter().find(|row| matches!(row.step, Step::Reference(_)))?;
+        let target = || self.runs.iter().filter(|row| matches!(row.step, Step::Confirm(_)));
+        let least = target().map(|row| row.timed.peak_memory_bytes).min()?;
+        // A release took seeds of such a defect, and called it slow.
+        (self.profile.seeds == 0 && target().all(|row| is_of_memory(row, reference))).then_some(least as f64 / 1e9)
+    }
+
+    /// `no-answer`, `slower`, `memory` or `gives-up`.
     pub(crate) fn kind(&self) -> &'static str {
         match (self.failing, self.answered_after()) {
+            _ if self.gigabytes().is_some() => "memory",
             (Failing::GivesUp, _) => "gives-up",
             (_, Some(_)) => "slower",
             _ => "no-answer",
@@ -167,20 +177,27 @@ impl Confirmation<'_> {
         on_run: &(dyn Fn(&RunRow) + Sync),
         interrupt: &Interrupt,
     ) -> Result<Verdict, OracleError> {
-        self.confirm_with(script, self.settings.search_limit, known, on_run, interrupt)
+        let search_limit = self.settings.search_limit;
+        self.confirm_with(
+            script,
+            Shorter { seeds: search_limit, reference: search_limit / REFERENCE_SHARE },
+            known,
+            on_run,
+            interrupt,
+        )
     }
 
-    /// The same with another limit for the runs of the seed profile.
+    /// The same with other limits for the seed profile and the reference.
     pub(crate) fn confirm_with(
         &self,
         script: &Script,
-        seed_limit: Duration,
+        limits: Shorter,
         known: &[RunRow],
         on_run: &(dyn Fn(&RunRow) + Sync),
         interrupt: &Interrupt,
     ) -> Result<Verdict, OracleError> {
         let ledger = Ledger::new(known, on_run);
-        let mut evidence = self.evidence(script, seed_limit, &ledger, interrupt)?;
+        let mut evidence = self.evidence(script, limits, &ledger, interrupt)?;
         if is_beyond_judgement(script) {
             let (Ok(Confirmed { contradictions, .. }) | Err((_, contradictions))) = &mut evidence;
             contradictions.clear();
@@ -200,11 +217,11 @@ impl Confirmation<'_> {
     fn evidence(
         &self,
         script: &Script,
-        seed_limit: Duration,
+        Shorter { seeds: seed_limit, reference: quick }: Shorter,
         ledger: &Ledger<'_>,
         interrupt: &Interrupt,
     ) -> Result<Evidence, OracleError> {
-        let claim = match self.reference_runs(script, ledger, interrupt)? {
+        let claim = match self.reference_runs(script, quick, ledger, interrupt)? {
             Ok(claim) => claim,
             Err(refusal) => return Ok(Err(refusal)),
         };
@@ -225,7 +242,9 @@ impl Confirmation<'_> {
         }
         let gives_up =
             slow.iter().any(|row| failing(&row.timed, self.settings.confirm_limit) == Some(Failing::GivesUp));
-        let seeds = self.profile_runs(script, seed_limit, ledger, interrupt)?;
+        // Short runs would end before the memory is taken.
+        let is_memory = slow.iter().all(|row| is_of_memory(row, &claim));
+        let seeds = if is_memory { Vec::new() } else { self.profile_runs(script, seed_limit, ledger, interrupt)? };
         Ok(Ok(Confirmed {
             target: self.target.name().to_owned(),
             reference: self.reference.name().to_owned(),
@@ -241,9 +260,10 @@ impl Confirmation<'_> {
 
     /// Against another version of the target, the right answer after the search limit fails too: the reference took a tenth.
     fn fails(&self, row: &RunRow, claim: &RunRow) -> bool {
-        let is_late =
-            row.timed.answer == claim.timed.answer && row.timed.cpu_seconds >= self.settings.search_limit.as_secs_f64();
+        let late = self.settings.search_limit.as_secs_f64().max(f64::from(REFERENCE_SHARE) * claim.timed.cpu_seconds);
+        let is_late = row.timed.answer == claim.timed.answer && row.timed.cpu_seconds >= late;
         failing(&row.timed, self.settings.confirm_limit).is_some()
+            || is_of_memory(row, claim)
             || (is_late
                 && self.target.family() == self.reference.family()
                 && self.target.executable() != self.reference.executable())
@@ -253,15 +273,16 @@ impl Confirmation<'_> {
     fn reference_runs(
         &self,
         script: &Script,
+        quick: Duration,
         ledger: &Ledger<'_>,
         interrupt: &Interrupt,
     ) -> Result<Result<RunRow, Refusal>, OracleError> {
-        let limit = self.settings.confirm_limit;
-        let question = Question { script, seed: None, limit: limit / REFERENCE_SHARE, check_model: false };
+        let limit = quick.max(self.settings.confirm_limit / REFERENCE_SHARE);
+        let question = Question { script, seed: None, limit, check_model: false };
         let mut claim: Option<RunRow> = None;
         for number in 0..self.settings.runs.max(1) {
             let row = ledger.run(Step::Reference(number), self.reference, &question, interrupt)?;
-            if !is_quick(&row.timed, self.settings.search_limit) {
+            if !is_quick(&row.timed, quick * REFERENCE_SHARE) {
                 return Ok(Err((Reason::ReferenceNotQuick(row.timed.answer), vec![])));
             }
             let first = claim.get_or_insert_with(|| row.clone());
@@ -305,13 +326,29 @@ impl Confirmation<'_> {
         ledger: &Ledger<'_>,
         interrupt: &Interrupt,
     ) -> Result<Vec<RunRow>, OracleError> {
+        let script = &super::forms::unseeded(script);
         let run = |seed| {
             let question = Question { script, seed: Some(seed), limit, check_model: false };
             ledger.run(Step::Profile(seed), self.target, &question, interrupt)
         };
         let seeds = if self.target.reacts_to_seed() { self.settings.seeds } else { 0 };
-        self.pool.install(|| (0..seeds).into_par_iter().map(run).collect())
+        self.pool.install(|| (1..=seeds).into_par_iter().map(run).collect())
     }
+}
+
+/// The limits of a confirmation that may differ from script to script.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Shorter {
+    /// CPU time of each run of the seed profile.
+    pub(crate) seeds: Duration,
+    /// CPU time within which the reference must answer.
+    pub(crate) reference: Duration,
+}
+
+/// Whether the target runs out of memory, or takes much of it for the right answer.
+fn is_of_memory(row: &RunRow, claim: &RunRow) -> bool {
+    [&claim.timed.answer, &Answer::MemoryOut].contains(&&row.timed.answer)
+        && takes_much_memory(&row.timed, &claim.timed)
 }
 
 /// Why a candidate is refused, and the contradictions that showed.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::candidate::{Failing, failing};
 use crate::solvers::evaluate::individual::Timed;
 
-/// How many random seeds a profile tries: 0 to 9.
+/// How many random seeds a profile tries: 1 to 10, because 0 is Z3's default.
 pub const PROFILE_SEEDS: u32 = 10;
 /// How many of ten seeds must agree for a defect to be called after them.
 const STABLE_TENTHS: usize = 9;

@@ -68,6 +68,9 @@ pub(crate) fn verdict_within(printed: &str, script: &Script, dialect: Dialect, l
 
 /// What an interpretation makes of a script's assertions, each within these limits.
 pub fn worth(script: &Script, interpretation: &Interpretation, limits: Limits) -> ModelVerdict {
+    if super::model::has_unread_query(script) {
+        return ModelVerdict::Open("the script's query is not about its assertions alone".to_owned());
+    }
     let mut evaluator = Evaluator::with_limits(script, interpretation, limits);
     let mut open: Option<Open> = None;
     for assertion in script.assertions() {

@@ -8,6 +8,7 @@ pub mod commands;
 pub(crate) mod concatenations;
 pub mod cosmetics;
 pub mod edit;
+mod expressions;
 pub mod letters;
 pub mod literals;
 pub mod property;

@@ -7,6 +7,7 @@ mod meter;
 mod opposed;
 mod prescreen;
 mod slow;
+mod unstable;
 
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::{Prover, screening};
@@ -20,6 +21,7 @@ pub use meter::{Meter, Spent};
 pub use opposed::Opposed;
 pub(crate) use prescreen::Prescreen;
 pub use slow::{Robustness, Slow, SlowSettings, not_quick, refusal};
+pub(crate) use unstable::Unstable;
 
 /// How hard a property is looked at.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

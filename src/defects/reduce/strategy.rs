@@ -89,6 +89,7 @@ impl Search<'_> {
             if has_signatures {
                 self.simplify_signatures()?;
             }
+            self.simplify_expressions()?;
             self.simplify_terms()?;
             self.flatten_concatenations()?;
             self.simplify_operators()?;

@@ -82,6 +82,10 @@ impl Tokens {
 
     /// The script with these patches, if it is well-formed. Of two changes that overlap, the outer one holds.
     pub(super) fn patched<'a>(&self, patches: impl IntoIterator<Item = &'a Patch>) -> Option<Script> {
+        parse(&self.patched_text(patches), "", &ParseOptions { dialect: Some(DIALECT) }).ok()
+    }
+
+    pub(super) fn patched_text<'a>(&self, patches: impl IntoIterator<Item = &'a Patch>) -> String {
         let mut changes: Vec<_> = patches.into_iter().flatten().collect();
         changes.sort_by_key(|(range, _)| (range.start, std::cmp::Reverse(range.end)));
         let (mut words, mut next) = (Vec::new(), 0);
@@ -98,6 +102,6 @@ impl Tokens {
             }
             text.push_str(word);
         }
-        parse(&text, "", &ParseOptions { dialect: Some(DIALECT) }).ok()
+        text
     }
 }

@@ -7,6 +7,7 @@ use super::severity::Severity;
 use crate::defects::explain::variants::Variant;
 use crate::defects::explain::{Growth, WhereTime};
 use crate::defects::matrix::Matrix;
+use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::evidence::{Inputs, Instance};
 use crate::defects::oracle::performance::{Confirmed, NotConfirmed};
 use crate::defects::reduce::size::Size;
@@ -27,6 +28,12 @@ pub(crate) struct DefectReport {
     /// Always null, because the scripts of one cause are one defect.
     pub(crate) like: (),
     pub(crate) confirmed: Option<Confirmed>,
+    /// The same forms of the script on the target and on another version.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) comparison: Option<Comparison>,
+    /// Whether a search found the reported script.
+    #[serde(skip)]
+    pub(crate) is_fuzzed: bool,
     pub(crate) kind: Option<&'static str>,
     pub(crate) answer_verified: Option<bool>,
     pub(crate) not_confirmed: Option<NotConfirmed>,
@@ -105,9 +112,14 @@ impl DefectReport {
         self.confirmed.is_some() || self.confirmed_by_run
     }
 
+    pub(crate) fn is_unstable_in_both(&self) -> bool {
+        self.comparison.as_ref().is_some_and(Comparison::is_unstable_in_both)
+    }
+
     /// The word for what is known of it: its class, or that only a run has confirmed it, or that nobody tried.
     pub(super) fn label(&self) -> &'static str {
         match (&self.confirmed, &self.not_confirmed) {
+            _ if self.is_unstable_in_both() => "unstable in both",
             (None, _) if self.confirmed_by_run => "by the run",
             (None, None) => "not tried",
             (confirmed, _) => self.severity.label_by(confirmed.as_ref()),

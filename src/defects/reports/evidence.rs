@@ -14,6 +14,7 @@ use crate::support::markdown::{cell, fenced, plain};
 pub(crate) fn title(confirmed: &Confirmed) -> String {
     let Confirmed { target, reference, answer, settings, runs, .. } = confirmed;
     let what = match confirmed.failing {
+        _ if let Some(gigabytes) = confirmed.gigabytes() => format!("{target} takes {gigabytes:.1} GB of memory"),
         Failing::Slow if let Some(time) = confirmed.answered_after() => {
             format!("{target} needs {} of CPU time", seconds(time))
         }
@@ -126,6 +127,9 @@ impl Sections<'_> {
     fn write_profile(&self, out: &mut String) -> std::fmt::Result {
         let profile = &self.confirmed.profile;
         writeln!(out, "## Random seeds\n")?;
+        if self.confirmed.gigabytes().is_some() {
+            return writeln!(out, "None were tried.");
+        }
         if profile.seeds == 0 {
             return writeln!(out, "None were tried, because this solver's search hardly depends on one.");
         }

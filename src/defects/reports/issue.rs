@@ -9,10 +9,13 @@ mod tracker;
 use std::fmt::Write;
 
 use crate::defects::matrix::{Cell, Matrix};
+use crate::defects::oracle::all_commands::computes;
 use crate::defects::oracle::candidate::Failing;
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::{Confirmed, RunRow, Step};
 use crate::defects::oracle::verification::Verification;
+use crate::smt::smtlib::script::Command;
+use crate::smt::smtlib::symbol::Symbol;
 use crate::support::markdown::{code, fenced, plain};
 
 /// Instances of more bytes than this are to be attached.
@@ -25,6 +28,10 @@ pub(crate) struct Issue<'a> {
     /// The reduced script, and its bytes before the reduction.
     pub(crate) instance: &'a str,
     pub(crate) found_bytes: Option<usize>,
+    /// Whether the reduction came to its end.
+    pub(crate) is_reduced: bool,
+    /// Whether a search found the script.
+    pub(crate) is_fuzzed: bool,
     pub(crate) confirmed: &'a Confirmed,
     pub(crate) machine: &'a Machine,
     /// The target's family, which decides the form.
@@ -42,14 +49,25 @@ impl Issue<'_> {
     /// What happens, and how sure it is.
     fn description(&self) -> String {
         let Confirmed { target, reference, answer, failing, profile, settings, .. } = self.confirmed;
-        let (failed, limit) = (profile.slow + profile.gave_up, self.confirmed.seed_limit_seconds());
-        let seeds = match profile.seeds {
-            0 => String::new(),
-            all => format!("; with {failed} of {all} other random seeds it gives no answer in {limit} s"),
+        let (all, limit) = (profile.seeds, self.confirmed.seed_limit_seconds());
+        let seeds = match (profile.slow, profile.gave_up) {
+            _ if all == 0 => String::new(),
+            (slow, 0) => format!("; with {slow} of {all} random seeds it gives no answer in {limit} s"),
+            (0, gave_up) => format!("; with {gave_up} of {all} random seeds it gives up"),
+            (slow, gave_up) => {
+                format!("; of {all} random seeds, {slow} give no answer in {limit} s and {gave_up} give up")
+            }
         };
         let mut text = format!(
             "{target} {} in {} of {} runs{seeds}.",
             match failing {
+                _ if let Some(gigabytes) = self.confirmed.gigabytes() =>
+                    format!("takes {gigabytes:.1} GB of memory or more"),
+                // It may well have answered the queries before that.
+                Failing::Slow if self.ends_beside_queries() => format!(
+                    "does not finish the last command within {} s of CPU time",
+                    settings.confirm_limit.as_secs_f64()
+                ),
                 Failing::Slow if let Some(time) = self.confirmed.answered_after() =>
                     format!("needs {time:.1} s of CPU time or more"),
                 Failing::Slow =>
@@ -72,6 +90,11 @@ impl Issue<'_> {
         };
         let _ = write!(text, " {reference} answers `{}`{why}.", answer.name());
         plain(&text)
+    }
+
+    fn ends_beside_queries(&self) -> bool {
+        let last = self.instance.lines().next_back().unwrap_or_default();
+        self.confirmed.answered_after().is_none() && computes(&Command::Other(Symbol::new(last)))
     }
 
     fn input(&self) -> String {
@@ -102,13 +125,17 @@ impl Issue<'_> {
         let Confirmed { reference, answer, runs, .. } = self.confirmed;
         let took = runs.iter().filter(|row| matches!(row.step, Step::Reference(_))).map(|row| row.timed.cpu_seconds);
         let reference = plain(reference);
-        format!("`{}`, for which {reference} takes {:.3} s at most", answer.name(), took.fold(0.0, f64::max))
+        let memory = self.confirmed.gigabytes().and(runs.first()).filter(|row| row.timed.peak_memory_bytes > 0);
+        let memory = memory.map(|row| format!(" and {} MB", row.timed.peak_memory_bytes.div_ceil(1_000_000)));
+        let (seconds, memory) = (took.fold(0.0, f64::max), memory.unwrap_or_default());
+        format!("`{}`, for which {reference} takes {seconds:.3} s{memory} by default", answer.name())
     }
 
     /// What it was reduced from, and what other versions make of it.
     fn context(&self) -> String {
         let mut text = match self.found_bytes {
             Some(bytes) if bytes > self.instance.len() => format!("Reduced from {bytes} bytes."),
+            _ if !self.is_reduced => "The reduction did not finish, so a smaller script may show this too.".to_owned(),
             _ => "No smaller script was found that shows this.".to_owned(),
         };
         let others: Vec<_> =
@@ -189,13 +216,15 @@ mod tests {
             title: &title,
             instance: "(assert true)\n",
             found_bytes: Some(443),
+            is_reduced: true,
+            is_fuzzed: true,
             confirmed: &confirmed,
             machine: &machine,
             family,
             logic: Some("QF_BV"),
             versions,
         };
-        issue.markdown(&issue.history(None))
+        issue.markdown(&issue.history(None, None))
     }
 
     /// What versions made of it: CPU seconds where they answer.
@@ -245,6 +274,9 @@ mod tests {
     fn a_regression_range_begins_at_the_last_version_that_answers() {
         let versions = matrix(&[("cvc5@1.0.3", None), ("cvc5@1.3.4", Some(0.1))]);
         let text = issue("cvc5@1.4.2", "cvc5", Some(&versions));
-        assert!(text.contains("Yes. Last working version: 1.3.4 (0.10 s); 1.4.2 is the next"), "{text}");
+        assert!(
+            text.contains("Perhaps, by single runs. Last working version: 1.3.4 (0.10 s); 1.4.2 is the next"),
+            "{text}"
+        );
     }
 }

@@ -8,6 +8,7 @@ use crate::defects::explain::variants::Variant;
 use crate::defects::explain::{Growth, WhereTime};
 use crate::defects::known;
 use crate::defects::matrix::Matrix;
+use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::performance::NotConfirmed;
 use crate::support::markdown::{fenced, plain, plain_cell};
 
@@ -25,6 +26,7 @@ impl DefectReport {
                 format!("{head}\n{cause}")
             }
         };
+        out.extend(self.comparison.as_ref().map(compared));
         out.extend(self.pattern.as_ref().map(pattern));
         out.extend((!self.variants.is_empty()).then(|| variants(self.variants.iter(), self.limit_seconds)));
         out += &explanations(self.versions.as_ref(), self.where_time_goes.as_ref(), self.growth.as_ref());
@@ -54,6 +56,15 @@ impl DefectReport {
         }
         Ok(())
     }
+}
+
+fn compared(comparison: &Comparison) -> String {
+    let verdict = match () {
+        () if comparison.significant => "The difference is significant.",
+        () if comparison.is_unstable_in_both() => "The script is **unstable in both**.",
+        () => "The difference is not significant.",
+    };
+    format!("\n## Is it luck?\n\n{} {verdict}\n", plain(&comparison.to_string()))
 }
 
 /// The beginning of a report that has no confirmation to show.

@@ -44,6 +44,7 @@ impl Severity {
     /// The same, where the confirmation tells the defects of the highest class apart.
     pub(crate) fn label_by(&self, confirmed: Option<&Confirmed>) -> &'static str {
         match confirmed.filter(|_| self.class == 3) {
+            Some(confirmed) if confirmed.gigabytes().is_some() => "memory",
             Some(confirmed) if confirmed.answered_after().is_some() => "slower",
             Some(confirmed) if confirmed.profile.seeds == 0 => "confirmed",
             _ => self.label(),

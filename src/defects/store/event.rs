@@ -10,6 +10,7 @@ use crate::defects::explain::variants::Variant;
 use crate::defects::explain::{Growth, Location, WhereTime};
 use crate::defects::known::{self, Trial};
 use crate::defects::matrix::Matrix;
+use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::{Confirmed, NotConfirmed, Reason, RunRow, Verdict};
 use crate::defects::reports::Conditions;
@@ -18,7 +19,7 @@ use crate::defects::reports::Evidence;
 use crate::defects::reports::candidate::SearchResult;
 use crate::defects::reports::expenses::Expense;
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse, parse_lenient};
+use crate::smt::smtlib::parser::{ParseOptions, parse, parse_keeping, parse_lenient};
 use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::answer::Answer;
@@ -90,6 +91,7 @@ impl<'de> Deserialize<'de> for Stored {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let (text, options) = (String::deserialize(deserializer)?, ParseOptions { dialect: Some(Dialect::SmtLib26) });
         let script = parse(&text, "its script", &options).or_else(|_| parse_lenient(&text, "its script", &options));
+        let script = script.or_else(|_| parse_keeping(&text, "its script", options).map(|(script, _)| script));
         script.map(Stored).map_err(serde::de::Error::custom)
     }
 }
@@ -209,6 +211,9 @@ pub(crate) struct Judgement {
     pub(crate) verdict: Option<Verdict>,
     /// Empty unless it is confirmed.
     pub(crate) report: Evidence,
+    /// With the reference, if that is another version.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) comparison: Option<Comparison>,
 }
 
 impl Judgement {
@@ -240,6 +245,9 @@ pub(crate) struct Explained {
     pub(crate) variants: Vec<Variant>,
     /// Options with which the target answers.
     pub(crate) cures: Vec<String>,
+    /// With the last version of `--also` that answers, if the reference is no version of the target.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) comparison: Option<Comparison>,
     /// The limit of the variants' runs.
     pub(crate) limit_seconds: f64,
     #[serde(deserialize_with = "if_readable")]

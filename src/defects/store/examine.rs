@@ -1,12 +1,14 @@
 //! What the steps ask of solvers, and the order in which the forms of a witness are confirmed.
 
 use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
 
 use super::entry::Entry;
 use super::event::{Fact, Judgement, Setting, Stored};
 use super::steps::Step;
 use crate::defects::known::Pattern;
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::performance::{Confirmed, Reason, RunRow, Verdict};
 use crate::defects::reduce::property::Meter;
 use crate::defects::reports::Evidence;
@@ -73,6 +75,16 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
     /// What the report of a confirmation needs beside its runs.
     fn evidence(&self, script: &Script, confirmed: &Confirmed) -> Evidence;
 
+    /// The same forms of a confirmed script on the target and the reference, if that is another version.
+    fn compare(
+        &self,
+        _script: &Script,
+        _confirmed: &Confirmed,
+        _work: &Work<'_>,
+    ) -> Result<Option<Comparison>, OracleError> {
+        Ok(None)
+    }
+
     /// The script with bit-vectors that are wide enough for a confirmation.
     fn widened(&self, _script: &Script, _work: &Work<'_>) -> Result<Option<Script>, OracleError> {
         Ok(None)
@@ -113,6 +125,10 @@ pub(crate) struct Work<'a> {
     pub(super) most_seconds: f64,
     /// Whether the candidate is an `unknown`, and not a timeout. It must stay what it is.
     pub(super) gives_up: bool,
+    /// The same for a candidate that takes much memory.
+    pub(super) takes_memory: bool,
+    /// CPU time within which the reference must answer, if that is more than a tenth of the limit.
+    pub(super) reference_limit: Option<Duration>,
     /// Is told how many runs of a confirmation have ended.
     pub(super) on_runs: &'a (dyn Fn(u32) + Sync),
 }
@@ -127,6 +143,8 @@ impl<'a> Work<'a> {
             parts: Vec::new(),
             most_seconds,
             gives_up: false,
+            takes_memory: false,
+            reference_limit: None,
             on_runs: &|_| {},
         }
     }
@@ -137,6 +155,7 @@ impl<'a> Work<'a> {
 
     pub(super) fn run(&mut self, step: Step, entry: &Entry, examiner: &dyn Examine) -> Result<(), Error> {
         self.gives_up = entry.gives_up();
+        self.takes_memory = entry.signature().is_some_and(|signature| signature.takes_memory);
         let fact = match step.purpose() {
             Purpose::Attribution => return examiner.narrow(entry, self),
             Purpose::Reductions => return examiner.reduce(entry, self),
@@ -197,7 +216,14 @@ impl<'a> Work<'a> {
             runs.push(run.clone());
             (self.on_runs)(runs.len() as u32);
         };
-        let verdict = examiner.verdict(script, is_full, Runs { known, on_run: &on_run }, self.interrupt);
+        let mut comparison = None;
+        let verdict =
+            examiner.verdict(script, is_full, Runs { known, on_run: &on_run }, self.interrupt).and_then(|verdict| {
+                if let Verdict::Confirmed(confirmed) = &verdict {
+                    comparison = examiner.compare(script, confirmed, self)?;
+                }
+                Ok(verdict)
+            });
         let script = Stored(script.clone());
         let report = match &verdict {
             Ok(Verdict::Confirmed(confirmed)) => examiner.evidence(&script.0, confirmed),
@@ -208,7 +234,7 @@ impl<'a> Work<'a> {
                 Evidence::default()
             }
         };
-        Ok(Judgement { script, verdict: Some(verdict?), report })
+        Ok(Judgement { script, verdict: Some(verdict?), report, comparison })
     }
 }
 

@@ -2,7 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::signature::{Operators, applications, operator_of};
+use super::signature::{OPEN_RANGE, Operators, applications, operator_of};
 use crate::smt::operator::declarations::{assertion_indices, assertion_point, fresh_variable, taken_names, tidy};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::sort::Sort;
@@ -24,7 +24,13 @@ pub(super) fn masked(script: &Script, operator: &str) -> Option<Script> {
     let (mut masked, mut taken, mut variables) = (script.clone(), taken_names(script), FxHashMap::default());
     for term in script.terms.subterms(script.assertions()) {
         if operator_of(&script.terms, term) == Some(operator) && script.terms.is_closed(term) {
-            variables.insert(term, fresh_variable(&mut masked, &mut taken, script.terms.sort(term)));
+            // A variable for a regular expression would be another cause, so a range gets literal bounds.
+            let bounds = (operator == OPEN_RANGE).then(|| ['0', '9'].map(|it| masked.terms.string(&[it.into()])));
+            let by = match bounds {
+                Some(bounds) => masked.terms.with_arguments(term, &bounds),
+                None => fresh_variable(&mut masked, &mut taken, script.terms.sort(term)),
+            };
+            variables.insert(term, by);
         }
     }
     (!variables.is_empty()).then(|| replaced(masked, &variables))

@@ -1,7 +1,9 @@
 //! The installed solvers in their roles: they examine the candidates of a run and of a triage alike.
 
+mod confirmation;
 pub(crate) mod cores;
 mod cures;
+mod explanation;
 mod onset;
 mod narrowing;
 mod reduction;
@@ -20,14 +22,13 @@ use super::examine::{Error, Examine, Runs, Work};
 use super::state::Store;
 use super::steps::Step;
 use crate::defects::explain::explainer::Explainer;
-use crate::defects::explain::variants;
 use crate::defects::explain::{Location, Sampler, WhereTime, are_versions};
 use crate::defects::known::Pattern;
-use crate::defects::matrix::{Matrix, Measure, Subject};
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::evidence::Inputs;
 use crate::defects::oracle::machine::Machine;
-use crate::defects::oracle::performance::{ConfirmSettings, Confirmation, Confirmed, RunRow, Verdict};
+use crate::defects::oracle::performance::{ConfirmSettings, Confirmed, Verdict};
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
 use crate::defects::oracle::references::{Reference, References, as_read};
 use crate::defects::reduce::property::Slow;
@@ -35,7 +36,7 @@ use crate::defects::reports::Conditions;
 use crate::defects::reports::Evidence;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::installed::{SAFE_MODE, Solver};
+use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::Source;
 use cores::Cores;
@@ -74,6 +75,8 @@ pub(crate) struct Session {
     /// Other versions, on which each defect is tried.
     pub(crate) also: Vec<InstalledProver>,
     pub(crate) explainer: Option<Explainer>,
+    /// Whether scripts come from a user, and not from a search.
+    pub(crate) has_users_scripts: bool,
     verifiers: Vec<InstalledProver>,
     between: Vec<InstalledProver>,
     limits: ConfirmSettings,
@@ -119,6 +122,7 @@ impl Session {
             fragment,
             also: Vec::new(),
             explainer: None,
+            has_users_scripts: false,
             verifiers: verifiers.into_iter().map(InstalledProver::new).collect(),
             between: between.into_iter().map(InstalledProver::new).collect(),
             limits,
@@ -184,8 +188,8 @@ impl Session {
 
     /// The property of being slow, with quick checks that are as short as this target allows.
     fn slow<'a>(&self, cores: &'a Cores<'_>, work: &Work<'_>) -> Result<Slow<'a>, OracleError> {
-        let slow = cores.slow().giving_up(work.gives_up);
-        if work.gives_up {
+        let slow = careful(cores, work);
+        if work.gives_up || work.takes_memory {
             return Ok(slow);
         }
         if self.quick.get().is_none() {
@@ -202,38 +206,13 @@ impl Session {
         }
         Ok(slow.with_looks_of(self.quick.get().copied().unwrap_or(SHORTEST_SHORT)))
     }
+}
 
-    fn explain(&self, entry: &Entry, work: &Work<'_>) -> Result<Explained, Error> {
-        let (Session { target, pool, .. }, Work { meter, interrupt, .. }) = (self, work);
-        let (script, limit) = (entry.reported(), self.limits.search_limit);
-        let mut explained = entry.explained.as_deref().cloned().unwrap_or_default();
-        if explained.variants.is_empty() {
-            explained.variants = variants::run(script, target, self.short_limit(), pool, interrupt)?;
-            explained.cures = self.cures(entry, work)?;
-            explained.limit_seconds = self.short_limit().as_secs_f64();
-            explained.variants.iter().for_each(|variant| meter.add(&variant.timed, false));
-        }
-        if !self.also.is_empty() {
-            let provers: Vec<&dyn Prover> = self.also.iter().map(|prover| prover as &dyn Prover).collect();
-            let subject = Subject { name: "reduced".to_owned(), script: script.clone(), assignment: None };
-            let matrix = Matrix::of(&[subject], &provers, (Measure::Time, limit), pool, &|_, _, _| {}, interrupt);
-            matrix.rows.iter().flat_map(|row| &row.cells).for_each(|cell| meter.charge(cell.seconds));
-            explained.versions = Some(matrix).filter(|matrix| !matrix.rows.is_empty());
-        }
-        if let Some(explainer) = &self.explainer {
-            let nearest = entry.reduced.as_ref().and_then(|reduced| reduced.nearest.as_ref());
-            let place = explainer.where_time_goes(script, nearest.map(|nearest| &nearest.0), interrupt)?;
-            if let WhereTime::Counted(hot) = &place {
-                meter.charge(hot.slow.cpu_seconds + hot.fast.map_or(0.0, |run| run.cpu_seconds));
-            }
-            let reference = self.references.answering(script, limit, interrupt)?.prover();
-            let growth = explainer.growth(script, target, reference, pool, interrupt)?;
-            let points = growth.dimensions.iter().flat_map(|along| &along.points);
-            points.for_each(|point| meter.charge(point.target.seconds + point.reference.seconds));
-            (explained.where_time_goes, explained.growth) = (Some(place), Some(growth));
-        }
-        Ok(explained)
-    }
+/// The property of failing as the candidate does, with the usual quick checks.
+fn careful<'a>(cores: &'a Cores<'_>, work: &Work<'_>) -> Slow<'a> {
+    let mut slow = cores.slow().giving_up(work.gives_up).taking_memory(work.takes_memory);
+    slow.settings.reference_limit = work.reference_limit.unwrap_or(slow.settings.reference_limit);
+    slow
 }
 
 /// The label of a released solver; of a user's build also a checksum of its file.
@@ -256,7 +235,9 @@ impl Examine for Session {
     }
 
     fn narrow(&self, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error> {
+        self.follow_reference(entry, work)?;
         let (mut fact, mut parts) = self.narrowed(entry, work)?;
+        fact = self.narrowed_by_memory(entry, Some(&fact), work)?.unwrap_or(fact);
         if matches!(fact, Fact::Dismissed(Dismissal::Unfit(_))) && self.has_versions() {
             work.gives_up = true;
             if let narrowed @ (Fact::Narrowed(_), _) = self.narrowed(entry, work)? {
@@ -269,7 +250,13 @@ impl Examine for Session {
     }
 
     fn reduce(&self, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error> {
+        self.follow_reference(entry, work)?;
         let fact = self.reduced(entry, work)?;
+        // Quick checks take a script for slow that needs a while to fill the memory.
+        if let Some(narrowed) = self.narrowed_by_memory(entry, fact.as_ref(), work)? {
+            work.facts.push(narrowed);
+            return Ok(());
+        }
         let is_stopped = matches!(fact, Some(Fact::Narrowed(_)));
         work.facts.extend(fact);
         if is_stopped { Err(OracleError::Interrupted.into()) } else { Ok(()) }
@@ -282,33 +269,7 @@ impl Examine for Session {
         runs: Runs<'_>,
         interrupt: &Interrupt,
     ) -> Result<Verdict, OracleError> {
-        let verifiers: Vec<&dyn Prover> = self.verifiers.iter().map(|prover| prover as &dyn Prover).collect();
-        let reference = self.references.answering(script, self.limits.search_limit, interrupt)?.prover();
-        // A run of format 2 has left all runs of a full one.
-        let (settings, seed_limit) = if is_full || runs.known.len() >= self.limits.usual_runs() as usize {
-            (self.limits, self.limits.search_limit)
-        } else {
-            (self.first_limits(), self.short_limit())
-        };
-        let confirm = |target: &dyn Prover, is_safe: bool| {
-            let is_of_mode = |run: &&RunRow| run.solver != target.name() || run.command.contains(SAFE_MODE) == is_safe;
-            let known: Vec<RunRow> = runs.known.iter().filter(is_of_mode).cloned().collect();
-            Confirmation { target, reference, verifiers: &verifiers, settings, pool: &self.pool }.confirm_with(
-                script,
-                seed_limit,
-                &known,
-                runs.on_run,
-                interrupt,
-            )
-        };
-        // The target as the user runs it comes first: safe mode alone may be what makes a script slow.
-        match (confirm(&self.target, false)?, self.target.in_safe_mode()) {
-            (Verdict::Confirmed(usual), Some(safe)) => Ok(match confirm(safe.as_ref(), true)? {
-                Verdict::Confirmed(safe) if safe.failing == usual.failing => Verdict::Confirmed(safe),
-                _ => Verdict::Confirmed(usual),
-            }),
-            (verdict, _) => Ok(verdict),
-        }
+        self.confirmation(script, is_full, runs, interrupt)
     }
 
     fn usual_runs(&self) -> Option<u32> {
@@ -321,6 +282,18 @@ impl Examine for Session {
             for_reference: self.references.named(&confirmed.reference).instance(script),
             machine: self.setting.machine.clone(),
         }))
+    }
+
+    fn compare(
+        &self,
+        script: &Script,
+        confirmed: &Confirmed,
+        work: &Work<'_>,
+    ) -> Result<Option<Comparison>, OracleError> {
+        if !self.has_versions() || confirmed.reference != self.references.name() {
+            return Ok(None);
+        }
+        self.compared(script, confirmed, (self.references.named(&confirmed.reference).prover(), 0.0), work)
     }
 
     fn widened(&self, script: &Script, work: &Work<'_>) -> Result<Option<Script>, OracleError> {
@@ -354,6 +327,7 @@ impl Examine for Session {
             // Patterns are tested by the time of fresh scripts without quantifiers and commands.
             Step::Generalise
                 if work.gives_up
+                    || work.takes_memory
                     || entry
                         .signature()
                         .is_some_and(|it| !it.needs.is_empty() || it.regression && it.has_few_operators()) =>
@@ -383,6 +357,9 @@ impl Examine for Session {
                 )?;
                 if let Some(signature) = entry.signature().filter(|it| !it.missing_rewrites.is_empty()) {
                     location.rewrites = self.examples(entry.reported(), &signature.missing_rewrites, work)?;
+                }
+                if work.gives_up {
+                    location.forget_stacks();
                 }
                 Fact::Located(Box::new(location))
             }

@@ -48,6 +48,8 @@ const DEFINING: [(&str, &[&str]); 4] = [
     ("str.substr", &["str.at", "str.prefixof", "str.suffixof", "str.contains"]),
     ("str.to_int", &["str.from_int"]),
 ];
+/// Among the operators of a signature, this is a range with an argument that is not a literal.
+pub(super) const OPEN_RANGE: &str = "re.range";
 /// From this width on, those are hard for every solver that bit-blasts.
 const WIDE: u32 = 8;
 
@@ -75,6 +77,9 @@ pub(crate) struct Signature {
     pub(crate) known_limit: bool,
     /// Whether the target says `unknown` at once, instead of being slow.
     pub(crate) gives_up: bool,
+    /// Whether the target takes much memory, instead of being slow.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) takes_memory: bool,
     /// Empty where it was not recorded.
     pub(crate) theory: String,
 }
@@ -93,6 +98,8 @@ pub(super) fn operator_of(terms: &Terms, term: TermId) -> Option<&'static str> {
         "distinct" => "=",
         "bvule" | "bvugt" | "bvuge" | "bvslt" | "bvsle" | "bvsgt" | "bvsge" => "bvult",
         "*" if terms.arguments(term).iter().filter(|&&factor| !is_number(factor)).count() < 2 => "+",
+        // Solvers handle a range with a variable bound apart from all other regular expressions.
+        OPEN_RANGE if !terms.arguments(term).iter().all(|&it| is_literal(it)) => OPEN_RANGE,
         name if name.starts_with("re.") || name == "str.to_re" => "str.in_re",
         name => name,
     })
@@ -113,6 +120,9 @@ impl Signature {
     pub(crate) fn of(script: &Script) -> Self {
         let all: BTreeSet<&str> = applications(script).map(|(_, name)| name).collect();
         let mut operators: Operators = all.iter().filter(|name| is_specific(name)).map(|&name| name.into()).collect();
+        if operators.contains(OPEN_RANGE) {
+            operators.remove("str.in_re");
+        }
         if operators.is_empty() {
             operators.extend(BASIC.into_iter().find(|name| all.contains(name)).map(str::to_owned));
         }
@@ -128,6 +138,15 @@ impl Signature {
         Signature { operators, ..self.clone() }
     }
 
+    /// This key in words. A missing rewrite is named by the outer term, so they add an open range that the witness needs.
+    pub(super) fn summary(&self, witness: Option<&Signature>) -> String {
+        let is_open = |it: &Signature| it.operators.contains(OPEN_RANGE);
+        if witness.is_some_and(is_open) && !is_open(self) {
+            return format!("{self}, on {}", listed(&Operators::from([OPEN_RANGE.to_owned()])));
+        }
+        self.to_string()
+    }
+
     /// Whether a solver meets this operator in a script of this signature, or in the definitions of its operators.
     pub(super) fn leads_to(&self, operator: &str) -> bool {
         let mut defined = DEFINING.iter().filter(|(by, _)| *by == operator).flat_map(|(_, defined)| *defined);
@@ -141,7 +160,9 @@ impl Signature {
 
     /// Whether the two need different commands, or are about different theories. A missing rewrite shows in all.
     pub(super) fn is_apart_from(&self, other: &Signature) -> bool {
-        (self.theory != other.theory || !self.needs.symmetric_difference(&other.needs).all(|it| self.implies(it)))
+        (self.theory != other.theory
+            || self.takes_memory != other.takes_memory
+            || !self.needs.symmetric_difference(&other.needs).all(|it| self.implies(it)))
             && [self, other].iter().all(|it| !it.theory.is_empty() && it.missing_rewrites.is_empty())
     }
 
@@ -217,7 +238,9 @@ impl Signature {
 
 /// Operators as Markdown.
 pub(super) fn listed(operators: &Operators) -> String {
-    operators.iter().map(|name| code(name)).collect::<Vec<_>>().join(" and ")
+    let words =
+        |name: &String| code(name) + if name == OPEN_RANGE { " with an argument that is not a literal" } else { "" };
+    operators.iter().map(words).collect::<Vec<_>>().join(" and ")
 }
 
 impl fmt::Display for Signature {
@@ -235,6 +258,14 @@ impl fmt::Display for Signature {
     }
 }
 
+fn theory_in_words(theory: &str) -> String {
+    match theory {
+        "incremental" => "incremental solving".to_owned(),
+        "functions" => "Boolean terms or uninterpreted functions".to_owned(),
+        _ => theory.replace('-', " "),
+    }
+}
+
 impl Signature {
     fn write_terms(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match () {
@@ -248,7 +279,7 @@ impl Signature {
                 } else {
                     format!(" with {}", listed(&self.operators))
                 };
-                write!(f, "{}{operators}", self.theory.replace('-', " ").replace("incremental", "incremental solving"))
+                write!(f, "{}{operators}", theory_in_words(&self.theory))
             }
             () if self.operators.is_empty() => f.write_str("no particular operator"),
             () => f.write_str(&listed(&self.operators)),

@@ -58,7 +58,12 @@ fn confirm(store: &mut Store, id: usize) {
     let script = Stored(store.entries[id].script().clone());
     store.note(
         id,
-        Fact::Judged(Box::new(Judgement { script, verdict: None, report: Evidence::Markdown("# Slow\n".into()) })),
+        Fact::Judged(Box::new(Judgement {
+            script,
+            comparison: None,
+            verdict: None,
+            report: Evidence::Markdown("# Slow\n".into()),
+        })),
     );
     store.group();
 }

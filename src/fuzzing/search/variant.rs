@@ -106,7 +106,7 @@ impl Variant {
 
     /// Whether it cannot run without the ladder of limits.
     pub(crate) fn needs_ladder(self) -> bool {
-        self.is_guided() || matches!(self, Variant::Fresh | Variant::Smallest)
+        self.takes_any_theory() || self == Variant::Smallest
     }
 
     /// Whether it gives most scripts up early: by the ladder, or else when the reference is slow. The others rank by Eq. 1,

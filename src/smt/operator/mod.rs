@@ -7,6 +7,7 @@ pub mod mutation;
 pub mod normal;
 pub(crate) mod objectives;
 pub mod offspring;
+pub(crate) mod perturbation;
 pub mod position;
 pub mod seed;
 pub(crate) mod splice;

@@ -215,7 +215,8 @@ impl<'a> Lexer<'a> {
         let mut end = self.skip(start, DIGIT);
         let mut kind = TokenKind::Numeral;
         let bytes = self.text.as_bytes();
-        if bytes.get(end) == Some(&b'.') && bytes.get(end + 1).is_some_and(u8::is_ascii_digit) {
+        // Z3 also reads `2.`
+        if bytes.get(end) == Some(&b'.') {
             end = self.skip(end + 1, DIGIT);
             kind = TokenKind::Decimal;
         } else if bytes.get(end) == Some(&b'/') && bytes.get(end + 1).is_some_and(u8::is_ascii_digit) {
@@ -268,6 +269,10 @@ impl<'a> Lexer<'a> {
                 let digits = &self.text.as_bytes()[start + 2..];
                 let count = digits.iter().take_while(|&&byte| matches!(byte, b'0' | b'1')).count();
                 (TokenKind::Binary, start + 2 + count)
+            }
+            // cvc5's elements of finite fields, such as `#f3m7`, are constants of its own.
+            Some(b'f') if self.text[start..self.skip(start + 1, SYMBOL)].contains('m') => {
+                (TokenKind::Symbol, self.skip(start + 1, SYMBOL))
             }
             _ => return self.unexpected(start, "#x or #b and digits"),
         };

@@ -15,6 +15,7 @@ mod number;
 mod scope;
 mod sort;
 mod term;
+mod unchecked;
 
 use std::borrow::Cow;
 
@@ -32,6 +33,7 @@ use super::term::{TermId, Terms};
 pub use decode::decode;
 pub use detect::detect;
 pub use error::ParseError;
+pub(crate) use unchecked::parse_keeping;
 
 use error::{Fault, Parsed};
 use scope::{Mark, NameId, Scope};

@@ -92,7 +92,12 @@ impl Command {
 
     /// Whether it asks for an answer.
     pub(crate) fn is_query(&self) -> bool {
-        matches!(self, Command::CheckSat | Command::CheckSatAssuming(_)) || self.has_tactic()
+        matches!(self, Command::CheckSat | Command::CheckSatAssuming(_)) || self.has_tactic() || self.is_unread_query()
+    }
+
+    /// Whether it is a query of which we do not know what it asks: Z3's of rules, or one whose assumptions do not check.
+    pub(crate) fn is_unread_query(&self) -> bool {
+        self.is_other("query") || (self.is_other("check-sat") && !self.has_tactic())
     }
 
     /// What the command sets `:global-declarations` to, if it sets that option: whether declarations outlast `pop`.

@@ -290,7 +290,7 @@ impl Solver {
 
 /// Whether a script asks anything before it ends.
 fn asks(text: &str) -> bool {
-    text.split("(exit)").next().is_some_and(|text| text.contains("check-sat"))
+    text.split("(exit)").next().is_some_and(|text| text.contains("check-sat") || text.contains("(query "))
 }
 
 /// The arguments with `placeholder` filled in.

@@ -7,7 +7,6 @@ use super::ExplainRequest;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
 use crate::defects::reduce::property::refusal;
-use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::evaluate::runtime::ran_out;
@@ -38,13 +37,14 @@ pub(super) fn check(
         tracing::warn!("{file} is not slow for {}: {answer} after {cpu_seconds:.2} s of CPU time", target.name());
     }
     let quick = ask(reference, script)?;
-    if !quick.answer.is_solved() {
+    // An unstable script is explained with one solver.
+    if !quick.answer.is_solved() && reference.name() != target.name() {
         let Timed { answer, cpu_seconds, .. } = &quick;
         tracing::warn!("{} does not answer {file}: {answer} after {cpu_seconds:.2} s of CPU time", reference.name());
     }
     let Some((relative, against)) = relative.zip(args.against.as_ref()) else { return Ok(()) };
     let against = against.display();
-    if canonical_hash(relative) == canonical_hash(script) {
+    if relative == script {
         tracing::warn!("{against} is the same script as {file}: there is nothing to compare");
         return Ok(());
     }

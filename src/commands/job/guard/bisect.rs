@@ -53,7 +53,7 @@ pub(crate) struct Bisect {
 
 impl Bisect {
     pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
-        let tests = self.suite.tests(true)?;
+        let tests = self.suite.tests(true, &[], interrupt)?;
         let profiles = self.suite.profiles()?;
         let provide = |spec: &SolverSpec| provided(spec, &profiles, interrupt);
         let ends = Ends { good: &self.good, bad: &self.bad };

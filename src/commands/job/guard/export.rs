@@ -34,7 +34,7 @@ pub(crate) struct Export {
 
 impl Export {
     pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
-        let tests = self.suite.tests(false)?;
+        let tests = self.suite.tests(false, &[], interrupt)?;
         let verifiers: Vec<_> =
             installed_verifiers(&self.suite.profiles()?, &Cache::locate()?).map(InstalledProver::new).collect();
         let provers: Vec<&dyn Prover> = verifiers.iter().map(|it| it as &dyn Prover).collect();
@@ -43,6 +43,10 @@ impl Export {
         new_folder(&self.out)?;
         let mut names = BTreeSet::new();
         for test in &tests {
+            if test.expected.is_empty() {
+                say!("warning: {} is left out, because it has no query whose answer a test could expect", test.name);
+                continue;
+            }
             if !test.fits(self.format) {
                 say!("warning: {} is left out, because its answers may depend on its COMMAND-LINE", test.name);
                 continue;

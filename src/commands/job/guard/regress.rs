@@ -64,7 +64,7 @@ impl Regress {
     }
 
     fn test_all(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
-        let tests = self.suite.tests(self.witnesses)?;
+        let tests = self.suite.tests(self.witnesses, std::slice::from_ref(&self.target), interrupt)?;
         let target = InstalledProver::new(provided(&self.target, &self.suite.profiles()?, interrupt)?);
         let pool = crate::support::threads::thread_pool(self.jobs.get())?;
         let results: Vec<Tested> =

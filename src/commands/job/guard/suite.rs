@@ -7,15 +7,18 @@ use anyhow::ensure;
 
 use crate::commands::job::folders::{Results, entries, has_any};
 use crate::commands::job::fuzz::aftermath::label;
-use crate::commands::job::input::{parsed, read, with_query};
+use crate::commands::job::input::{read, with_query};
 use crate::commands::job::instances::scripts_at;
 use crate::commands::job::recorded::recorded;
+use crate::commands::job::users_script::Reader;
 use crate::defects::guard::suite::{self, Files};
 use crate::defects::guard::test::Test;
 use crate::defects::hunt::outcome::names::FINDINGS;
+use crate::defects::oracle::all_commands::computes;
 use crate::defects::store::views::CLUSTERS;
 use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::profile::Profiles;
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::{Profiles, SolverSpec};
 use crate::solvers::solver::provision::{Cache, known_profiles};
 use crate::support::duration::parse_duration;
 use crate::support::storage::{names, version};
@@ -40,7 +43,12 @@ impl Suite {
     }
 
     /// The confirmed witnesses of each defect, and the others too if `all_witnesses`.
-    pub(super) fn tests(&self, all_witnesses: bool) -> anyhow::Result<Vec<Test>> {
+    pub(super) fn tests(
+        &self,
+        all_witnesses: bool,
+        solvers: &[SolverSpec],
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<Vec<Test>> {
         ensure!(self.limit != Some(Duration::ZERO), "--limit must be longer than 0");
         let mut files = Vec::new();
         for path in &self.paths {
@@ -53,19 +61,21 @@ impl Suite {
                 path.display()
             );
         }
-        suite::Suite { files: &UsersFiles, named: &self.paths, limit: self.limit, all_witnesses }.tests(&files)
+        let files_of_user = UsersFiles(Reader::new(solvers, self.profiles.as_deref(), interrupt));
+        suite::Suite { files: &files_of_user, named: &self.paths, limit: self.limit, all_witnesses }.tests(&files)
     }
 }
 
-pub(super) struct UsersFiles;
+struct UsersFiles<'a>(Reader<'a>);
 
-impl Files for UsersFiles {
+impl Files for UsersFiles<'_> {
     fn text(&self, file: &Path) -> anyhow::Result<String> {
         read(file)
     }
 
     fn script(&self, file: &Path, text: &str) -> anyhow::Result<Script> {
-        with_query(file, parsed(file, text)?)
+        let script = self.0.whole(file, text)?;
+        if script.commands.iter().any(computes) { Ok(script) } else { with_query(file, script) }
     }
 
     fn scripts_in(&self, folder: &Path) -> anyhow::Result<Vec<PathBuf>> {

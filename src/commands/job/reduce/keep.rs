@@ -15,6 +15,23 @@ pub enum Keep {
     Script(String),
 }
 
+/// The properties that came after [`Keep`] was released.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Later {
+    Unstable,
+    Memory,
+}
+
+impl Later {
+    pub(crate) fn named(text: &str) -> Option<Self> {
+        match text {
+            "unstable" => Some(Later::Unstable),
+            "memory" => Some(Later::Memory),
+            _ => None,
+        }
+    }
+}
+
 impl FromStr for Keep {
     type Err = String;
 
@@ -26,7 +43,7 @@ impl FromStr for Keep {
             "invalid-model" => Ok(Keep::Answer(Keeps::InvalidModel)),
             _ => match text.strip_prefix("script:") {
                 Some(command) if !command.trim().is_empty() => Ok(Keep::Script(command.to_owned())),
-                _ => Err("use slow, result, crash, invalid-model or script:CMD".to_owned()),
+                _ => Err("use slow, unstable, memory, result, crash, invalid-model or script:CMD".to_owned()),
             },
         }
     }

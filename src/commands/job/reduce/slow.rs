@@ -6,7 +6,7 @@ use anyhow::bail;
 use rayon::prelude::*;
 
 use super::summary::Summary;
-use super::{Reduced, Workshop};
+use super::{Later, Reduced, Workshop};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::REFERENCE_SHARE;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
@@ -69,19 +69,21 @@ impl Workshop<'_> {
             }
             Robustness { seeds, at_least: wanted.min(of_input) }
         });
-        let property = Slow::new(target, reference, settings, self.meter);
+        let is_memory = self.later == Some(Later::Memory);
+        let property = Slow::new(target, reference, settings, self.meter).taking_memory(is_memory);
         let dialect = args.dialect.unwrap_or(target.dialect());
         let Some(reduction) = self.reduce(&property, dialect)? else {
             bail!("{}{}", property.lack(self.script, self.interrupt)?, self.fault());
         };
         let status = property.settings.status.as_ref().map(|status| format!(" ({})", status.name()));
         let kept = if property.has_held() {
-            format!("{} slow, {} quick{}", target.name(), reference.name(), status.unwrap_or_default())
+            let how = if is_memory { "takes 1 GB or more" } else { "slow" };
+            format!("{} {how}, {} quick{}", target.name(), reference.name(), status.unwrap_or_default())
         } else {
             "the whole input, because no script was verified before the stop".to_owned()
         };
         let mut summary = self.summary(kept, &reduction);
-        if reduction.ended != Ended::Interrupted {
+        if reduction.ended != Ended::Interrupted && !is_memory {
             summary.seeds = seeds;
             summary.slow_seeds_of_input = seeds_of_input;
             match self.judge_result(&property, &reduction.script, &mut summary) {

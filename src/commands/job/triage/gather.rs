@@ -6,12 +6,13 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, bail, ensure};
 
 use super::TriageRequest;
-use crate::commands::job::input::{parsed, read as read_text, with_query};
+use crate::commands::job::input::read as read_text;
 use crate::commands::job::instances::{holds_defects, instances_of};
 use crate::commands::job::known::add_known;
 use crate::commands::job::patterns::known_at;
 use crate::commands::job::place::{is_same, is_within};
 use crate::commands::job::recorded::recorded;
+use crate::commands::job::users_script::Reader;
 use crate::defects::known::{self, Pattern};
 use crate::defects::store::reuse::{Begun, Inputs};
 use crate::defects::store::views::{CLUSTERS, JSON, LIST};
@@ -90,17 +91,18 @@ pub(super) fn known_patterns(args: &TriageRequest) -> anyhow::Result<Vec<Pattern
 }
 
 /// The scripts at the inputs. Those of a run with the same solvers come from its store.
-pub(super) fn inputs(args: &TriageRequest) -> anyhow::Result<Inputs> {
+pub(super) fn inputs(args: &TriageRequest, interrupt: &Interrupt) -> anyhow::Result<Inputs> {
     let (instances, mut inputs) = (instances_of(&args.inputs, true)?, Inputs::default());
     for root in runs_of_these_solvers(args) {
         inputs.add_run(import::of_run(&root, &recorded(&root)?.0.store_setting())?);
     }
+    let reader = Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt);
     for instance in instances {
         let (path, name) = (&instance.path, instance.name);
         let found = Found { name, path: path.display().to_string(), ..Found::default() };
         let in_file = || {
             let text = read_text(path)?;
-            let script = with_query(path, parsed(path, &text)?)?;
+            let script = reader.slow_part(path, &text, args.limit)?;
             anyhow::Ok((text, Stored(script)))
         };
         match inputs.of_run(&found.path).map_or_else(in_file, Ok) {

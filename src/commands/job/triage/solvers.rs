@@ -2,6 +2,7 @@
 
 use super::TriageRequest;
 use super::gather::runs_of_these_solvers;
+use crate::commands::job::instances::holds_defects;
 use crate::commands::job::solvers::{further_references, provers, verifiers};
 use crate::defects::explain::explainer::{Explainer, Limits, Observed};
 use crate::defects::known::Pattern;
@@ -42,6 +43,7 @@ pub(super) fn session(args: &TriageRequest, known: Vec<Pattern>, interrupt: &Int
     };
     let limits = ConfirmSettings::new(args.confirm_limit.unwrap_or(args.limit * CONFIRM_FACTOR), args.limit);
     let mut session = Session::new(solvers, limits, known, args.jobs.get())?;
+    session.has_users_scripts = !args.inputs.iter().all(|input| holds_defects(input));
     session.also = provers(&args.also, &profiles, interrupt)?;
     if !args.no_explain {
         let observed = Observed { cpu: args.limit, soft: 0 };

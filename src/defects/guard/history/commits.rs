@@ -137,6 +137,7 @@ impl<'a> Commits<'a> {
 
     fn key(&self, test: &Test) -> String {
         let Test { script, expected, limit, checks_model, .. } = test;
+        let script = test.whole.as_ref().unwrap_or(script);
         hash(&format!(
             "{:?}",
             (

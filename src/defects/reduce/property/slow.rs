@@ -14,7 +14,7 @@ use serde::Serialize;
 
 use super::{Judgement, Meter, Property, Rigour};
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::candidate::{REFERENCE_SHARE, is_quick};
+use crate::defects::oracle::candidate::{REFERENCE_SHARE, is_quick, takes_much_memory};
 use crate::defects::oracle::prover::{Prover, Question, screening};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
@@ -98,6 +98,8 @@ pub struct Slow<'a> {
     shortest_look: Duration,
     /// Whether the target must say `unknown` within the limit, instead of using it up.
     gives_up: bool,
+    /// Whether the target must take much memory instead.
+    takes_memory: bool,
     /// With short looks: the reference's limit in them, fitted to its run on the first script that is slow.
     reference_look: OnceLock<Duration>,
 }
@@ -116,6 +118,7 @@ impl<'a> Slow<'a> {
             has_held: false.into(),
             shortest_look: SHORTEST_LOOK,
             gives_up: false,
+            takes_memory: false,
             reference_look: OnceLock::new(),
         }
     }
@@ -130,8 +133,21 @@ impl<'a> Slow<'a> {
         Slow { gives_up, ..self }
     }
 
-    fn fails(&self, target: &Timed, limit: Duration) -> bool {
-        if self.gives_up { matches!(target.answer, Answer::Unknown(_)) } else { ran_out(target, limit) }
+    /// Memory may be taken late, so looks then have the whole limit.
+    pub(crate) fn taking_memory(self, takes_memory: bool) -> Self {
+        Slow {
+            takes_memory,
+            shortest_look: if takes_memory { self.settings.limit } else { self.shortest_look },
+            ..self
+        }
+    }
+
+    pub(crate) fn fails(&self, target: &Timed, reference: &Timed, limit: Duration) -> bool {
+        match () {
+            () if self.takes_memory => takes_much_memory(target, reference),
+            () if self.gives_up => matches!(target.answer, Answer::Unknown(_)),
+            () => ran_out(target, limit),
+        }
     }
 
     /// The reference's run, with its check of its own model if `checked`.
@@ -216,13 +232,13 @@ impl<'a> Slow<'a> {
         Ok(slow)
     }
 
-    /// The reference's CPU seconds, if it answers at once and as it must.
+    /// The reference's run, if it answers at once and as it must.
     fn reference_answers(
         &self,
         script: &Script,
         rigour: Rigour,
         interrupt: &Interrupt,
-    ) -> Result<Option<f64>, OracleError> {
+    ) -> Result<Option<Timed>, OracleError> {
         let short = self.reference_look.get().copied().filter(|_| rigour == Rigour::Look);
         let question =
             Question { script, seed: None, limit: short.unwrap_or(self.settings.reference_limit), check_model: false };
@@ -235,9 +251,9 @@ impl<'a> Slow<'a> {
         if rigour == Rigour::Whole && self.settings.check_models && timed.answer == Answer::Sat {
             // A check that comes to no end, or crashes, as CVC4's may, refutes nothing.
             let is_refuted = matches!(self.ask_reference(script, true, interrupt)?.answer, Answer::InvalidModel(_));
-            return Ok((!is_refuted).then_some(timed.cpu_seconds));
+            return Ok((!is_refuted).then_some(timed));
         }
-        Ok(Some(timed.cpu_seconds))
+        Ok(Some(timed))
     }
 
     /// Whether more than a look has shown the property of any script.
@@ -259,7 +275,8 @@ impl Property for Slow<'_> {
 
     fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
         // The reference is asked first: it always answers soon, or the script is of no use.
-        let Some(seconds) = self.reference_answers(script, rigour, interrupt)? else { return Ok(Judgement::Fails) };
+        let Some(quick) = self.reference_answers(script, rigour, interrupt)? else { return Ok(Judgement::Fails) };
+        let seconds = quick.cpu_seconds;
         let beyond_reference = Duration::from_secs_f64(LEAST_RATIO * seconds).min(SHORTEST_LOOK);
         let limit = match rigour {
             Rigour::Look => self.look().max(beyond_reference),
@@ -268,7 +285,7 @@ impl Property for Slow<'_> {
         };
         let question = Question { script, seed: None, limit, check_model: false };
         let timed = self.run_target(rigour.prover(self.target, interrupt), &question, interrupt)?;
-        if !self.fails(&timed, limit) {
+        if !self.fails(&timed, &quick, limit) {
             return Ok(if timed.answer.is_solved() { Judgement::TargetAnswers } else { Judgement::Fails });
         }
         if self.shortest_look < SHORTEST_LOOK {

@@ -16,7 +16,8 @@ impl List {
     /// `issue.md` of one of the defects; `None` without the runs of a confirmation.
     pub(crate) fn issue(&self, defect: &DefectReport) -> Option<String> {
         let location = defect.cause.function.as_ref().and(defect.cause.location.as_ref());
-        let stuck = location.map(|it| format!("\n#{}", it.markdown(false)));
+        let ignored = || Some(format!("\n{}\n", defect.cause.location.as_ref()?.ignored_limit()?));
+        let stuck = location.map(|it| format!("\n#{}", it.markdown(false))).or_else(ignored);
         Some(self.text(defect)?.markdown + &stuck.unwrap_or_default())
     }
 
@@ -26,12 +27,14 @@ impl List {
         let mut texts: Vec<_> = reportable.filter_map(|defect| Some((defect, self.text(defect)?))).collect();
         texts.sort_by_key(|(_, text)| !text.is_regression);
         let (target, defects) = (plain(&self.conditions.target), counted(texts.len(), "performance defect"));
+        let origin = if texts.iter().all(|(defect, _)| defect.is_fuzzed) { " found by fuzzing" } else { "" };
         let mut table = format!(
-            "{target}: {defects} found by fuzzing\n\n| defect | regression | cause | stuck in |\n| --- | --- | --- | --- |\n"
+            "{target}: {defects}{origin}\n\n| defect | regression | cause | stuck in |\n| --- | --- | --- | --- |\n"
         );
         let mut sections = String::new();
-        for (DefectReport { number, cause, .. }, Text { markdown, is_regression }) in &texts {
-            let regression = if *is_regression { "yes" } else { "not known" };
+        for (defect @ DefectReport { number, cause, .. }, Text { markdown, is_regression }) in &texts {
+            let otherwise = if defect.is_unstable_in_both() { "unstable in both" } else { "not known" };
+            let regression = if *is_regression { "yes" } else { otherwise };
             let _ = writeln!(
                 table,
                 "| {number:03} | {regression} | {} | {} |",
@@ -48,17 +51,21 @@ impl List {
             title: &defect.title,
             instance: &defect.instance,
             found_bytes: defect.members.first().map(|member| member.found.bytes),
+            is_reduced: defect.members.first().is_some_and(|member| member.reduced.is_some() && !member.unfinished),
+            is_fuzzed: defect.is_fuzzed,
             confirmed: defect.confirmed.as_ref()?,
             machine: &self.target.machine,
             family: &self.target.family,
             logic: defect.logic,
             versions: defect.versions.as_ref(),
         };
-        let mut history = issue.history(self.target.has_versions.then_some(&self.conditions.reference));
+        let mut history =
+            issue.history(self.target.has_versions.then_some(&self.conditions.reference), defect.comparison.as_ref());
         if let Some(onset) = &defect.cause.onset {
             history.add(onset);
         }
         let markdown = issue.markdown(&history) + "\n### Cause\n\n" + &defect.cause.explanation();
-        Some(Text { markdown, is_regression: history.is_regression() || defect.cause.culprit.is_some() })
+        let is_bisected = defect.cause.culprit.is_some() && defect.comparison.as_ref().is_none_or(|it| it.significant);
+        Some(Text { markdown, is_regression: history.is_regression() || is_bisected })
     }
 }

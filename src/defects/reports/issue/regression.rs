@@ -4,9 +4,11 @@ use std::fmt;
 
 use super::Issue;
 use crate::defects::matrix::Verdict;
+use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::performance::Step;
 use crate::defects::reports::cause::Onset;
 use crate::solvers::solver::profile::{Profiles, SolverSpec, Version};
+use crate::support::markdown::plain;
 
 /// The older versions that were asked, oldest first, each with its verdict and CPU seconds, if these are known.
 pub(crate) struct History {
@@ -14,11 +16,12 @@ pub(crate) struct History {
     target: String,
     /// The target's version, if its name has one.
     newest: Option<Version>,
+    comparison: Option<Comparison>,
 }
 
 impl Issue<'_> {
     /// `other_build` names a solver that is known to be of the target's family, which a path does not tell.
-    pub(crate) fn history(&self, other_build: Option<&str>) -> History {
+    pub(crate) fn history(&self, other_build: Option<&str>, comparison: Option<&Comparison>) -> History {
         let (target, profiles) = (SolverSpec::parse(&self.confirmed.target).ok(), Profiles::built_in());
         let older = |name: &str| {
             let (target, other) = (target.as_ref()?, SolverSpec::parse(name).ok()?);
@@ -38,6 +41,7 @@ impl Issue<'_> {
         older.sort_by(|one, other| one.0.cmp(&other.0));
         History {
             older,
+            comparison: comparison.cloned(),
             newest: target.as_ref().and_then(|it| it.version.clone()),
             target: if target.is_some_and(|it| it.is_path()) { "this build".to_owned() } else { self.version() },
         }
@@ -61,7 +65,7 @@ impl History {
     }
 
     pub(crate) fn is_regression(&self) -> bool {
-        self.last_good().is_some()
+        self.last_good().is_some() && self.comparison.as_ref().is_some_and(|it| it.significant)
     }
 }
 
@@ -75,11 +79,23 @@ impl fmt::Display for History {
                 asked => write!(f, "I don't know: none of {asked} answers."),
             };
         };
+        let counts = self.comparison.as_ref().map(|it| format!(" {}", plain(&it.to_string()))).unwrap_or_default();
+        let verdict = match &self.comparison {
+            None => "Perhaps, by single runs",
+            Some(it) if it.significant => "Yes",
+            Some(it) if it.is_unstable_in_both() => {
+                return write!(f, "Not shown: the script is unstable in both versions.{counts}");
+            }
+            Some(_) => return write!(f, "Not shown: the difference is not significant.{counts}"),
+        };
         let (good, _, seconds) = &self.older[last_good];
         let bad =
             self.older[last_good..].iter().find(|(_, verdict, _)| matches!(verdict, Verdict::Slow | Verdict::GivesUp));
         let bad = bad.map_or(self.target.as_str(), |(version, ..)| version.as_str());
         let seconds = seconds.map(|seconds| format!(" ({seconds:.2} s)")).unwrap_or_default();
-        write!(f, "Yes. Last working version: {good}{seconds}; {bad} is the next version tried that fails.")
+        write!(
+            f,
+            "{verdict}. Last working version: {good}{seconds}; {bad} is the next version tried that fails.{counts}"
+        )
     }
 }

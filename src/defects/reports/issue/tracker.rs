@@ -25,7 +25,10 @@ impl Issue<'_> {
         writeln!(out, "{}\n\n{}\n", self.input(), self.measurements())?;
         writeln!(out, "Expected: {}\n\n{history}\n\n{}\n", self.expected(), self.context())?;
         let not = if self.command().contains(SAFE_MODE) { "" } else { "not " };
-        writeln!(out, "A fuzzer found this ([guidelines]({FUZZING_CVC5})). It was {not}confirmed in safe mode.\n")?;
+        if self.is_fuzzed {
+            write!(out, "A fuzzer found this ([guidelines]({FUZZING_CVC5})). ")?;
+        }
+        writeln!(out, "It was {not}confirmed in safe mode.\n")?;
         writeln!(out, "**Command line arguments**: {}", self.command())?;
         writeln!(out, "**cvc5 version/commit**: {}", self.version())?;
         writeln!(out, "**Operating system**: {}\n", self.machine.system)?;
@@ -59,7 +62,7 @@ mod tests {
         insta::assert_snapshot!(issue("z3@5.4.1", "z3", Some(&versions)), @r"
         z3@5.4.1 gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s; a QF_BV script of 14 bytes
 
-        z3@5.4.1 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 other random seeds it gives no answer in 3 s. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
+        z3@5.4.1 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 random seeds it gives no answer in 3 s. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
 
         ```smt2
         (assert true)
@@ -71,9 +74,9 @@ mod tests {
         - Version: 5.4.1
         - System: A, 2 cores, Debian 12
 
-        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s at most
+        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s by default
 
-        Is this a regression? Yes. Last working version: 4.8.5 (0.20 s); 4.12.2 is the next version tried that fails.
+        Is this a regression? Perhaps, by single runs. Last working version: 4.8.5 (0.20 s); 4.12.2 is the next version tried that fails.
 
         Reduced from 443 bytes. Other solvers and versions, one run each: z3@4.12.2 timeout (5.00 s), z3@4.8.5 unsat (0.20 s), cvc5@1.4.2 unsat (0.01 s), z3@6.0 unsat (0.10 s).
         ");
@@ -85,7 +88,7 @@ mod tests {
         cvc5@1.4.2 gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s; a QF_BV script of 14 bytes
 
         **Describe the bug**
-        cvc5@1.4.2 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 other random seeds it gives no answer in 3 s. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
+        cvc5@1.4.2 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 random seeds it gives no answer in 3 s. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
 
         ```smt2
         (assert true)
@@ -95,7 +98,7 @@ mod tests {
         - Memory: 81 MB at most
         - Command: `cv instance.smt2`
 
-        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s at most
+        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s by default
 
         Is this a regression? I don't know: no older version was tried.
 
@@ -117,7 +120,7 @@ mod tests {
         insta::assert_snapshot!(issue("boolector@3.2.4", "boolector", None), @r"
         boolector@3.2.4 gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s; a QF_BV script of 14 bytes
 
-        boolector@3.2.4 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 other random seeds it gives no answer in 3 s. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
+        boolector@3.2.4 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 random seeds it gives no answer in 3 s. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
 
         ```smt2
         (assert true)
@@ -129,7 +132,7 @@ mod tests {
         - Version: 3.2.4
         - System: A, 2 cores, Debian 12
 
-        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s at most
+        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s by default
 
         Is this a regression? I don't know: no older version was tried.
 

@@ -1,6 +1,6 @@
 //! Finds the commands, assertions and operators that a candidate needs. That takes far fewer runs than a reduction.
 
-use super::Session;
+use super::{Session, careful};
 use crate::defects::known::{Numbers, neutralised};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::needs::Need;
@@ -45,7 +45,7 @@ impl Session {
     /// The narrowed form or a dismissal, and the parts that are slow without what it needs.
     pub(super) fn narrowed(&self, entry: &Entry, work: &Work<'_>) -> Result<(Fact, Vec<Script>), OracleError> {
         let cores = self.cores(work, &|| false);
-        let (quick, careful) = (self.slow(&cores, work)?, cores.slow().giving_up(work.gives_up));
+        let (quick, careful) = (self.slow(&cores, work)?, careful(&cores, work));
         // Most candidates of the ladder are answered soon after its last step, so they get the longer check first.
         let script = match self.opened(entry, if entry.found.individual.is_some() { &careful } else { &quick }, work)? {
             Ok(script) => script,
@@ -69,6 +69,22 @@ impl Session {
             signature.onset = self.onset(&entry.found.script.0, work)?;
         }
         Ok((Fact::Narrowed(Box::new(narrowed.0)), narrowed.1))
+    }
+
+    /// The narrowed form of a user's script that is not slow, if the target takes much memory for it.
+    pub(super) fn narrowed_by_memory(
+        &self,
+        entry: &Entry,
+        fact: Option<&Fact>,
+        work: &mut Work<'_>,
+    ) -> Result<Option<Fact>, OracleError> {
+        if !self.has_users_scripts || work.takes_memory || !matches!(fact, Some(Fact::Dismissed(Dismissal::Unfit(_)))) {
+            return Ok(None);
+        }
+        work.takes_memory = true;
+        let (narrowed, _) = self.narrowed(entry, work)?;
+        work.takes_memory = false;
+        Ok(matches!(narrowed, Fact::Narrowed(_)).then_some(narrowed))
     }
 
     /// The candidate in normal form and without the known patterns, as far as it stays slow.
@@ -162,6 +178,7 @@ impl Session {
             onset: None,
             theory,
             gives_up: work.gives_up,
+            takes_memory: work.takes_memory,
             known_limit: known_limit && !regression,
         })
     }

@@ -23,7 +23,9 @@ impl List {
     pub(crate) fn of(store: &Store, stopped: Option<Stopped>) -> Self {
         let mut defects: Vec<_> =
             store.causes().filter(|cause| is_listed(store, cause)).map(|it| report(store, it)).collect();
-        defects.sort_by_key(|it| (!it.is_confirmed(), it.cause.known_limit, it.severity.key(), it.number));
+        defects.sort_by_key(|it| {
+            (!it.is_confirmed(), it.is_unstable_in_both(), it.cause.known_limit, it.severity.key(), it.number)
+        });
         // The number of a cause is settled when it is confirmed.
         let unnumbered = defects.iter_mut().filter(|defect| defect.number == 0);
         unnumbered.zip(store.last_number() as usize + 1..).for_each(|(defect, number)| defect.number = number);
@@ -90,7 +92,7 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
     let ids: Vec<usize> = links.iter().map(|&(id, _)| id).collect();
     let judged = best.judged.as_deref();
     let evidence = judged.and_then(|judged| judged.evidence());
-    let Explained { variants, cures, limit_seconds, versions, where_time_goes, growth } =
+    let Explained { variants, cures, comparison, limit_seconds, versions, where_time_goes, growth } =
         best.explained.as_deref().cloned().unwrap_or_default();
     let other_versions = versions.iter().flat_map(Matrix::releases).map(|it| Release::total(&it)).sum();
     let learned = cause.witnesses.iter().filter_map(|&(id, _)| store.entries[id].pattern.as_ref());
@@ -102,7 +104,7 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
     let key = cause.key.clone().unwrap_or_default();
     let is_reported_as_reduced = best.reported().compacted() == best.script().compacted();
     let cause_report = CauseReport {
-        summary: key.to_string(),
+        summary: key.summary(best.signature()),
         operators: key.operators,
         needs: key.needs,
         caveats: Caveat::all_of(best.reported()).iter().map(Caveat::to_string).collect(),
@@ -133,6 +135,8 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
         cause: cause_report,
         like: (),
         confirmed: evidence.cloned(),
+        comparison: judged.and_then(|judged| judged.comparison.clone()).or(comparison),
+        is_fuzzed: store.entries[store.whole(cause.best)].found.individual.is_some(),
         kind: evidence.map(Confirmed::kind),
         answer_verified: evidence.map(|it| it.verification.is_verified()),
         not_confirmed: judged.and_then(|judged| judged.refusal()).cloned(),

@@ -91,6 +91,9 @@ impl Parser<'_> {
         if let Some(term) = self.apply_partly(name, base).or_else(|| self.nested_xnor(name, base)) {
             return Ok(term);
         }
+        if let Some(term) = self.apply_to_reals(name, base) {
+            return Ok(term);
+        }
         if self.is_extension(name) {
             let arguments = self.values[base..].to_vec();
             return Ok(self.kept(name, Sort::UNKNOWN, &arguments));
@@ -211,7 +214,7 @@ impl Parser<'_> {
                 return Ok(self.terms.apply_indexed(op, given, &self.values[base..], sort));
             }
         }
-        if self.lenient || self.is_indexed_extension(name) {
+        if self.lenient || self.is_indexed_extension(name) || self.is_float_with_exponent(name) {
             let mut text = String::from("(_ ");
             push_symbol(&mut text, self.scope.symbol(name).as_str());
             for index in &self.indices[indices..] {

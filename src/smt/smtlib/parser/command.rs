@@ -214,7 +214,9 @@ impl Parser<'_> {
     }
 
     pub(super) fn declare_function(&mut self, name: NameId, token: Token, function: Function) -> Parsed<()> {
-        if !self.lenient && self.scope.is_declared(name, &function.parameters) {
+        // Datatypes may share the name of a constructor.
+        let is_overload = function.constructor && self.scope.overloads(name).all(|it| it.result != function.result);
+        if !self.lenient && !is_overload && self.scope.is_declared(name, &function.parameters) {
             let found = format!("a second declaration of {}", self.scope.symbol(name));
             return Err(Fault::new(token.start, found, "a name that is not declared with these parameters"));
         }

@@ -10,7 +10,39 @@ use super::error::nearest;
 use super::scope::{Function, NameId};
 use super::term::push_symbol;
 
+/// Operators of Z3 and cvc5 that have no dot in their names, and that no generator should write.
+const PLAIN_NAMES: [&str; 8] =
+    ["~", "if_then_else", "mkbv", "to_ieee_bv", "piand", "/_total", "div_total", "mod_total"];
+/// What comes with Z3's sort `List`, beside `insert`, which the table has.
+const OF_LISTS: [&str; 5] = ["nil", "head", "tail", "is-nil", "is-insert"];
+
 impl Parser<'_> {
+    /// Lets the script use Z3's lists, which it does not declare.
+    pub(super) fn admit_lists(&mut self) {
+        for text in OF_LISTS {
+            let name = self.scope.name(text);
+            self.extensions.insert(name);
+        }
+    }
+
+    /// An operator of integers that is applied to reals, as it is written: Z3 converts them.
+    pub(super) fn apply_to_reals(&mut self, name: NameId, base: usize) -> Option<TermId> {
+        let sort = match self.scope.symbol(name).as_str() {
+            "div" | "mod" => Sort::INT,
+            "to_real" => Sort::REAL,
+            _ => return None,
+        };
+        self.collect_sorts(base);
+        let are_numbers = self.sorts.iter().all(|it| [Sort::INT, Sort::REAL].contains(it));
+        let arguments = self.values[base..].to_vec();
+        (are_numbers && self.sorts.contains(&Sort::REAL)).then(|| self.kept(name, sort, &arguments))
+    }
+
+    /// Whether it is Z3's `to_fp` of a rounding mode, a significand and an exponent.
+    pub(super) fn is_float_with_exponent(&self, name: NameId) -> bool {
+        self.scope.symbol(name).as_str() == "to_fp" && matches!(self.sorts[..], [_, Sort::REAL, Sort::REAL])
+    }
+
     /// Whether a name that no declaration and no signature explains is a solver's own: the table has it as an extension,
     /// or it has a dot, as solvers' names do, and is no misspelling of a name that is known.
     pub(super) fn is_extension(&mut self, name: NameId) -> bool {
@@ -18,7 +50,8 @@ impl Parser<'_> {
             let readings = self.scope.readings(name);
             let text = self.scope.symbol(name).as_str();
             let extends = if readings.is_empty() {
-                self.is_in_another_namespace(text)
+                // The standard reserves names with `@` for solvers.
+                PLAIN_NAMES.contains(&text) || text.starts_with('@') || self.is_in_another_namespace(text)
             } else {
                 readings.iter().any(|reading| reading.op.signature().extension)
             };

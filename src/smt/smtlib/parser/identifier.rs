@@ -59,7 +59,7 @@ impl Parser<'_> {
         let token = self.token()?;
         if token.kind != TokenKind::LeftParenthesis {
             let name = self.scope.name(self.symbol_text(token, "a constructor or selector")?);
-            if self.scope.overloads(name).next().is_none() && !self.lenient {
+            if self.scope.overloads(name).next().is_none() && !self.lenient && !self.is_extension(name) {
                 return Err(self.unknown(name, token.start));
             }
         }

@@ -137,6 +137,10 @@ impl Parser<'_> {
             Err(SortError::UnknownSort { .. }) if !indices.is_empty() => {
                 Ok(SortPattern::Sort(Sort::new(name, indices, &ground)))
             }
+            Err(SortError::UnknownSort { .. }) if name.as_str() == "List" && ground.len() == 1 => {
+                self.admit_lists();
+                Ok(SortPattern::Sort(Sort::new(name, indices, &ground)))
+            }
             // Z3 reads `(String)` as `String`.
             Err(_) if self.lenient => Ok(SortPattern::Sort(Sort::new(name, indices, &ground))),
             Err(error) => Err(self.sort_fault(token, &error)),

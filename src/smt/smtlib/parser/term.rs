@@ -196,6 +196,9 @@ impl Parser<'_> {
 
     fn atom(&mut self, token: Token) -> Parsed<TermId> {
         match token.kind {
+            TokenKind::Symbol if self.text(token).starts_with('#') => {
+                Ok(self.verbatim(Symbol::new(self.text(token)), Sort::UNKNOWN, &[]))
+            }
             TokenKind::Symbol => {
                 let name = self.scope.name(self.text(token));
                 self.constant(name, token)
@@ -206,6 +209,9 @@ impl Parser<'_> {
             }
             TokenKind::String => self.string(token),
             TokenKind::Numeral => Ok(self.number(self.text(token), LiteralKind::Numeral)),
+            TokenKind::Decimal if self.text(token).ends_with('.') => {
+                Ok(self.number(&format!("{}0", self.text(token)), LiteralKind::Decimal))
+            }
             TokenKind::Decimal => Ok(self.number(self.text(token), LiteralKind::Decimal)),
             TokenKind::Rational => Ok(self.rational(self.text(token))),
             TokenKind::Hexadecimal => Ok(self.bits(token, LiteralKind::Hexadecimal, 4)),

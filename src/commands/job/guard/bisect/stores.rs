@@ -6,7 +6,7 @@ use anyhow::Context;
 use serde::Deserialize;
 
 use crate::commands::job::fuzz::aftermath::recount;
-use crate::commands::job::guard::suite::UsersFiles;
+use crate::commands::job::input::read;
 use crate::defects::guard::culprits::{self, Culprits};
 use crate::defects::guard::history::Verdict;
 use crate::defects::reports::Stopped;
@@ -24,7 +24,7 @@ struct Listed {
 }
 
 pub(super) fn record(verdicts: &[Verdict<'_>]) -> anyhow::Result<()> {
-    let by_store = culprits::by_store(verdicts, &UsersFiles)?;
+    let by_store = culprits::by_store(verdicts, &read)?;
     by_store.iter().try_for_each(|(home, culprits)| {
         update(home, culprits).with_context(|| format!("the culprits are not recorded in {}", home.display()))
     })

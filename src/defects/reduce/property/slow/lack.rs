@@ -57,13 +57,19 @@ impl Slow<'_> {
         if !is_quick(&timed, reference_limit * REFERENCE_SHARE) {
             return Ok(Err(not_quick(reference, &timed, reference_limit.as_secs_f64())));
         }
-        let question = Question { script, seed: None, limit, check_model: false };
+        let (question, quick) = (Question { script, seed: None, limit, check_model: false }, timed);
         let timed = self.run_target(rigour.prover(self.target, interrupt), &question, interrupt)?;
         if let Some(refusal) = refusal(target, &timed.answer) {
             return Ok(Err(refusal));
         }
-        if self.fails(&timed, limit) {
+        if self.fails(&timed, &quick, limit) {
             return Ok(Ok(timed));
+        }
+        if self.takes_memory {
+            let [ours, theirs] = [&timed, &quick].map(|run| run.peak_memory_bytes / 1_000_000);
+            return Ok(Err(format!(
+                "{target} takes {ours} MB and {reference} {theirs} MB, where it must take 1000 MB and ten times as much"
+            )));
         }
         if timed.answer == Answer::Timeout && !self.gives_up {
             return Ok(Err(format!(

@@ -1,0 +1,113 @@
+//! A slow script beside a fast one: what differs in their text, and in the solver's stacks.
+
+use std::collections::BTreeSet;
+use std::fmt::{self, Write};
+use std::time::Duration;
+
+use serde::Serialize;
+
+use super::stacks::Stacks;
+use super::{Location, Sampler};
+use crate::defects::oracle::OracleError;
+use crate::defects::reduce::property::Meter;
+use crate::smt::smtlib::canonical::canonical_hash;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::written::text_for;
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::process::Interrupt;
+use crate::support::markdown::{cell, code};
+
+/// Commands of each script, and functions of each hot path, that are listed.
+const MOST_LISTED: usize = 6;
+const MOST_BYTES: usize = 100;
+
+/// The fields are the keys of `against` in the JSON of `explain`.
+#[derive(Debug, Serialize)]
+pub(crate) struct Contrast {
+    /// Whether they are equal up to names and the order of assertions.
+    same_meaning: bool,
+    only_in_slow: Vec<String>,
+    only_in_fast: Vec<String>,
+    functions: Vec<Function>,
+}
+
+#[derive(Debug, Serialize)]
+struct Function {
+    name: String,
+    slow_milliseconds: f64,
+    fast_milliseconds: f64,
+}
+
+impl Contrast {
+    /// `location` has the stacks of the slow script.
+    pub(crate) fn of(
+        [slow, fast]: [&Script; 2],
+        location: &Location,
+        (target, sampler): (&Solver, &Sampler),
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<Self, OracleError> {
+        let [slow_text, fast_text] = [slow, fast].map(|script| text_for(script, target).unwrap_or_default());
+        let only = |one: &str, other: &str| -> Vec<String> {
+            let others: BTreeSet<&str> = other.lines().collect();
+            one.lines().filter(|line| !others.contains(line)).map(str::to_owned).collect()
+        };
+        let (only_in_slow, only_in_fast) = (only(&slow_text, &fast_text), only(&fast_text, &slow_text));
+        let sampled = sampler.sample(target, &fast_text, limit, &Meter::default(), interrupt)?.ok();
+        let stacks = [location.stacks(), sampled.as_ref()];
+        let mut seen = BTreeSet::new();
+        let names = stacks.iter().flatten().flat_map(|it| it.hot_path().into_iter().rev().take(MOST_LISTED));
+        let function = |(name, _): (&str, f64)| {
+            let milliseconds =
+                |stacks: Option<&Stacks>| stacks.map_or(0.0, |it| (it.share(name) * it.samples() as f64).round());
+            Function {
+                name: name.to_owned(),
+                slow_milliseconds: milliseconds(stacks[0]),
+                fast_milliseconds: milliseconds(stacks[1]),
+            }
+        };
+        let are_sampled = stacks.iter().all(Option::is_some);
+        let functions = names.filter(|(name, _)| are_sampled && seen.insert(*name)).map(function).collect();
+        let same_meaning = canonical_hash(slow) == canonical_hash(fast);
+        Ok(Contrast { same_meaning, only_in_slow, only_in_fast, functions })
+    }
+
+    pub(crate) fn markdown(&self) -> String {
+        let mut out = String::from("## Beside the fast script\n\n");
+        // A string cannot fail to be written to.
+        let _ = self.write(&mut out);
+        out
+    }
+
+    fn write(&self, out: &mut String) -> fmt::Result {
+        let sides = [("slow", &self.only_in_slow), ("fast", &self.only_in_fast)];
+        if sides.iter().all(|(_, lines)| lines.is_empty()) {
+            writeln!(out, "The scripts have the same commands, so only their order or number can differ.\n")?;
+        } else if self.same_meaning {
+            writeln!(out, "The scripts differ only in names, in the order of assertions or in settings.\n")?;
+        }
+        for (side, lines) in sides.into_iter().filter(|(_, lines)| !lines.is_empty()) {
+            if lines.len() > MOST_LISTED {
+                writeln!(out, "{} lines are only in the {side} script.\n", lines.len())?;
+                continue;
+            }
+            let shown: Vec<String> = lines.iter().map(|line| code(&shortened(line))).collect();
+            writeln!(out, "Only the {side} script has {}.\n", shown.join(", "))?;
+        }
+        if self.functions.is_empty() {
+            return writeln!(out, "There are no stacks of both scripts to compare.");
+        }
+        writeln!(out, "| function on a hot path | ms, slow | ms, fast |\n| --- | ---: | ---: |")?;
+        self.functions.iter().try_for_each(|Function { name, slow_milliseconds, fast_milliseconds }| {
+            writeln!(out, "| {} | {slow_milliseconds} | {fast_milliseconds} |", code(&cell(name)))
+        })
+    }
+}
+
+pub(super) fn shortened(text: &str) -> String {
+    if text.len() > MOST_BYTES {
+        format!("{}…", &text[..text.floor_char_boundary(MOST_BYTES)])
+    } else {
+        text.to_owned()
+    }
+}

@@ -1,0 +1,179 @@
+//! How often Z3 instantiates each quantifier of a slow script, and of a fast form of it.
+
+use std::collections::BTreeMap;
+use std::fmt::Write;
+use std::hash::BuildHasher;
+use std::time::Duration;
+
+use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
+use serde::Serialize;
+
+use super::contrast::shortened;
+use crate::defects::oracle::OracleError;
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::printer::print_term;
+use crate::smt::smtlib::script::{Command, Script};
+use crate::smt::smtlib::symbol::Symbol;
+use crate::smt::smtlib::term::{Head, Parts, TermId};
+use crate::solvers::evaluate::written::text_for;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::process::{Interrupt, Limits};
+use crate::support::markdown::{cell, code};
+
+const MOST_LISTED: usize = 10;
+/// A quantifier is listed if the slow script has so many times its instances, and at least the least.
+const FACTOR: u64 = 4;
+const LEAST: u64 = 20;
+
+/// The quantifiers that the slow script instantiates far more often than the fast one, or most often if there is none.
+#[derive(Debug, Serialize)]
+pub(crate) struct Instantiations(Vec<Quantifier>);
+
+#[derive(Debug, Serialize)]
+struct Quantifier {
+    /// Its `:qid`, or else the beginning of its text.
+    name: String,
+    slow: u64,
+    fast: Option<u64>,
+}
+
+impl Instantiations {
+    /// `None` if the target is no Z3, or counts no instance.
+    pub(crate) fn of(
+        slow: &Script,
+        fast: Option<&Script>,
+        target: &Solver,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<Option<Self>, OracleError> {
+        let is_quantifier = |id| matches!(slow.terms.head(TermId(id)), Head::Forall | Head::Exists);
+        if !target.profile.family().starts_with("z3") || !(0..slow.terms.len() as u32).any(is_quantifier) {
+            return Ok(None);
+        }
+        let (named, texts) = with_names(slow, fast.unwrap_or(slow));
+        let of_slow = counted(&named, target, limit, interrupt)?.unwrap_or_default();
+        let of_fast =
+            fast.map(|fast| counted(&with_names(fast, slow).0, target, limit, interrupt)).transpose()?.flatten();
+        let quantifier = |(name, &slow): (&String, &u64)| Quantifier {
+            fast: of_fast.as_ref().map(|counts| counts.get(name).copied().unwrap_or(0)),
+            name: texts.get(name).unwrap_or(name).clone(),
+            slow,
+        };
+        let mut all: Vec<Quantifier> = of_slow.iter().map(quantifier).collect();
+        all.retain(|it| it.slow >= LEAST.max(FACTOR * it.fast.unwrap_or(0)));
+        all.sort_by_key(|it| std::cmp::Reverse(it.slow - it.fast.unwrap_or(0)));
+        all.truncate(MOST_LISTED);
+        Ok((!of_slow.is_empty()).then_some(Instantiations(all)))
+    }
+
+    pub(crate) fn markdown(&self) -> String {
+        let mut out = String::from("## Quantifiers\n\n");
+        out += match self.0.first().map(|it| it.fast) {
+            None => "No quantifier stands out by its number of instances.\n",
+            Some(None) => "These are instantiated most often.\n\n| quantifier | instances |\n| --- | ---: |\n",
+            Some(Some(_)) => {
+                "The slow script instantiates these far more often.\n\n| quantifier | slow | fast |\n| --- | ---: | ---: |\n"
+            }
+        };
+        for Quantifier { name, slow, fast } in &self.0 {
+            let fast = fast.map(|it| format!(" {it} |")).unwrap_or_default();
+            let _ = writeln!(out, "| {} | {slow} |{fast}", code(&cell(name)));
+        }
+        out
+    }
+}
+
+/// The instances by the name of their quantifier. Z3 prints them when it ends, so its own timeout must end it.
+/// `None` if it fails or is stopped.
+fn counted(
+    script: &Script,
+    z3: &Solver,
+    limit: Duration,
+    interrupt: &Interrupt,
+) -> Result<Option<BTreeMap<String, u64>>, OracleError> {
+    let mut script = script.clone();
+    script.commands.retain(|it| !it.is_other("set-option :timeout "));
+    let text = text_for(&script, z3).unwrap_or_default();
+    let text = format!("(set-option :smt.qi.profile true)\n(set-option :timeout {})\n{text}", limit.as_millis());
+    let (answer, run) = z3.solve(&text, &Limits::cpu(2.0 * limit.as_secs_f64() + 1.0), interrupt)?;
+    if answer == Answer::Interrupted {
+        Err(OracleError::Interrupted)
+    } else {
+        Ok(run.succeeded().then(|| profile(&run.stderr_text())))
+    }
+}
+
+/// Reads lines such as `[quantifier_instances] name : 12 : 1 : 2`.
+fn profile(printed: &str) -> BTreeMap<String, u64> {
+    let mut counts = BTreeMap::<String, u64>::new();
+    for line in printed.lines().filter_map(|line| line.strip_prefix("[quantifier_instances]")) {
+        let mut fields = line.split(" : ").map(str::trim);
+        if let (Some(name), Some(Ok(count))) = (fields.next(), fields.next().map(str::parse::<u64>)) {
+            let sum = counts.entry(name.to_owned()).or_default();
+            *sum = sum.saturating_add(count);
+        }
+    }
+    counts
+}
+
+/// The script with a `:qid` for each quantifier that has none, and the texts of those. Z3 would name them by their lines, but
+/// these names are the same in the `other` script after a renaming or in another order.
+fn with_names(script: &Script, other: &Script) -> (Script, BTreeMap<String, String>) {
+    let shared: FxHashSet<Symbol> = other.declarations().map(|it| it.name).collect();
+    let own = script.declarations().map(|it| it.name).filter(|it| !shared.contains(it));
+    let places: FxHashMap<Symbol, usize> = own.zip(0..).collect();
+    let (mut named, mut texts) = (script.clone(), BTreeMap::new());
+    let (mut hashes, mut results) = (Vec::<u64>::new(), Vec::<TermId>::new());
+    for term in (0..script.terms.len() as u32).map(TermId) {
+        let parts = script.terms.parts(term);
+        let head = match parts.head {
+            Head::Constant(name) | Head::Function(name) if places.contains_key(&name) => places[&name].to_string(),
+            Head::Annotation(_) => String::new(),
+            head => format!("{head:?}"),
+        };
+        let below: Vec<u64> = parts.arguments.iter().map(|it| hashes[it.0 as usize]).collect();
+        let hash = FxBuildHasher.hash_one((head, parts.words, below));
+        let mut arguments: Vec<TermId> = parts.arguments.iter().map(|it| results[it.0 as usize]).collect();
+        if let (Head::Forall | Head::Exists, [body]) = (parts.head, &mut arguments[..]) {
+            let (attributes, inner) = match named.terms.head(*body) {
+                Head::Annotation(text) => (text.as_str(), named.terms.arguments(*body)[0]),
+                _ => ("", *body),
+            };
+            if !attributes.contains(":qid") {
+                let head = Head::Annotation(Symbol::new(&format!(":qid q{hash:x} {attributes}")));
+                *body =
+                    named.terms.intern(Parts { head, sort: parts.sort, arguments: &[inner], words: &[], binders: &[] });
+                let text = print_term(&script.terms, term, Dialect::SmtLib26).unwrap_or_default();
+                texts.insert(format!("q{hash:x}"), shortened(&text));
+            }
+        }
+        hashes.push(hash);
+        results.push(named.terms.with_arguments(term, &arguments));
+    }
+    named.commands.iter_mut().flat_map(Command::terms_mut).for_each(|term| *term = results[term.0 as usize]);
+    (named, texts)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::smt::operator::perturbation::{renamed, shuffled};
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
+
+    #[test]
+    fn a_quantifier_has_one_name_in_all_forms() {
+        let text = "(declare-fun f (Int) Int)(declare-fun g (Int) Int)(assert (forall ((x Int)) (> (f x) 0)))\
+            (assert (forall ((x Int)) (! (> (g x) 0) :pattern ((g x)))))(assert (forall ((x Int)) (! (< x x) :qid own)))";
+        let script = parse(text, "", &ParseOptions::default()).expect("a script");
+        let other = shuffled(&renamed(&script, 1), 1);
+        let names = |one, other| with_names(one, other).1.into_keys().collect::<Vec<_>>();
+        assert_eq!((names(&script, &other), 2), (names(&other, &script), names(&script, &script).len()));
+    }
+
+    #[test]
+    fn the_lines_of_one_name_add_up() {
+        let printed = "[quantifier_instances]  a : 12 : 1\nWARNING\n[quantifier_instances] a :      3 :   0 : 1\n";
+        assert_eq!(profile(printed), BTreeMap::from([("a".to_owned(), 15)]));
+    }
+}

@@ -1,0 +1,141 @@
+//! Times all commands of a user's script. A solver may be quick on the queries, and slow on a `get-value` after them.
+
+use std::time::Duration;
+
+use super::OracleError;
+use super::prover::{Prover, Question, Reply};
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::printer::{PrintOptions, print};
+use crate::smt::smtlib::script::{Command, Script};
+use crate::solvers::evaluate::individual::Timed;
+use crate::solvers::evaluate::runtime::ran_out_as_recorded;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::process::Interrupt;
+
+/// A command that ends is called slow if it adds the time of the queries, and so many seconds more.
+const NOTICEABLE_SECONDS: f64 = 0.25;
+/// Bytes of a command that a message shows.
+const MOST_SHOWN: usize = 60;
+
+/// Whether a command is no query and changes no answer, but may take a solver long.
+pub(crate) fn computes(command: &Command) -> bool {
+    let is_any = |names: &[&str]| names.iter().any(|name| command.is_other(name));
+    matches!(command, Command::GetValue(_))
+        || (is_any(&["get-", "eval", "simplify", "apply", "check-synth", "find-synth"])
+            && !is_any(&["get-info", "get-option", "get-assertions"]))
+}
+
+/// A solver's work on all commands of a script.
+#[derive(Debug)]
+pub(crate) struct AllCommands {
+    /// The answers to the queries, with the time of all commands.
+    pub(crate) reply: Reply,
+    pub(crate) slow: Option<SlowCommand>,
+}
+
+/// The first command beside the queries that takes long, or crashes.
+#[derive(Debug)]
+pub(crate) struct SlowCommand {
+    /// Its beginning.
+    pub(crate) text: String,
+    /// The script that ends with it, and has no other such command.
+    pub(crate) script: Script,
+    /// The run, if the command did not end.
+    pub(crate) stopped: Option<Timed>,
+}
+
+impl AllCommands {
+    /// The answers come from a run of the queries alone, because a solver with no model to print would seem to refuse the script.
+    pub(crate) fn of(
+        script: &Script,
+        prover: &dyn Prover,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<Self, OracleError> {
+        let further: Vec<usize> = (0..script.commands.len()).filter(|&it| computes(&script.commands[it])).collect();
+        let ask = |kept: &[usize]| {
+            let script = &with_only(script, kept);
+            prover.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)
+        };
+        let mut reply = ask(&[])?;
+        if further.is_empty() || !(reply.timed.answer.is_solved() || matches!(reply.timed.answer, Answer::Unknown(_))) {
+            return Ok(AllCommands { reply, slow: None });
+        }
+        let (whole, queries_seconds) = (ask(&further)?.timed, reply.timed.cpu_seconds);
+        // Noise alone may stop a run whose queries take most of the limit.
+        let is_noise = |run: &Timed| run.answer == Answer::Timeout && 2.0 * queries_seconds > limit.as_secs_f64();
+        let is_slow = |run: &Timed| {
+            stopped(run, limit).is_some_and(|it| !is_noise(&it))
+                || run.cpu_seconds > 2.0 * queries_seconds + NOTICEABLE_SECONDS
+        };
+        reply.timed.cpu_seconds = whole.cpu_seconds.max(queries_seconds);
+        if !is_slow(&whole) {
+            let is_refused = whole.answer.is_refusal() && script.queries().next().is_none();
+            reply.timed = if is_refused { whole } else { reply.timed };
+            return Ok(AllCommands { reply, slow: None });
+        }
+        let (mut quick, mut slow) = (0, further.len());
+        while quick + 1 < slow {
+            let middle = usize::midpoint(quick, slow);
+            if is_slow(&ask(&further[..middle])?.timed) { slow = middle } else { quick = middle }
+        }
+        let mut cut = script.clone();
+        cut.commands.truncate(further[quick] + 1);
+        let script = with_only(&cut, &further[quick..slow]);
+        let slow = SlowCommand { text: last_command(&script), script, stopped: stopped(&whole, limit) };
+        Ok(AllCommands { reply, slow: Some(slow) })
+    }
+}
+
+/// The run, if it did not end. An error about an earlier command hides a timeout in the answer, so the time decides.
+fn stopped(run: &Timed, limit: Duration) -> Option<Timed> {
+    match run.answer {
+        Answer::Crash(_) | Answer::MemoryOut => Some(run.clone()),
+        _ if run.answer != Answer::Timeout && !run.answer.is_refusal() => None,
+        _ => ran_out_as_recorded(Answer::Timeout.name(), run.cpu_seconds, limit.as_secs_f64())
+            .then(|| Timed { answer: Answer::Timeout, ..run.clone() }),
+    }
+}
+
+/// The script with only those computing commands that stand at these positions, which are sorted.
+pub(crate) fn with_only(script: &Script, kept: &[usize]) -> Script {
+    let (mut script, mut positions) = (script.clone(), 0..);
+    script.commands.retain(|command| {
+        let is_kept = positions.next().is_some_and(|it| kept.binary_search(&it).is_ok());
+        let is_needless = kept.is_empty() && command.is_other("set-option :produce-models");
+        is_kept || !(computes(command) || is_needless)
+    });
+    script
+}
+
+fn last_command(script: &Script) -> String {
+    let alone = Script { commands: script.commands.last().cloned().into_iter().collect(), terms: script.terms.clone() };
+    let text = print(&alone, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default();
+    let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    if text.len() > MOST_SHOWN { format!("{}…", &text[..text.floor_char_boundary(MOST_SHOWN)]) } else { text }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::defects::oracle::scripted::Scripted;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
+
+    #[test]
+    fn the_command_that_does_not_end_is_named_and_a_refused_one_changes_no_answer() {
+        let solver = Scripted::new("solver", |text| match text {
+            _ if text.contains("(get-value (q))") => Answer::Crash(String::new()),
+            _ if text.contains("(get-model)") => Answer::Rejected("no model".to_owned()),
+            _ => Answer::Unsat,
+        });
+        let of = |commands: &str| {
+            let text = format!("(declare-const q Bool)(check-sat){commands}");
+            let script = parse(&text, "", &ParseOptions::default()).expect("a script");
+            AllCommands::of(&script, &solver, Duration::from_secs(5), &Interrupt::new()).expect("nothing is run")
+        };
+        let refused = of("(get-model)");
+        assert!(refused.slow.is_none() && refused.reply.timed.answer == Answer::Unsat);
+        let slow = of("(get-model)(get-value (q))(get-proof)").slow.expect("a command");
+        assert_eq!((slow.text.as_str(), slow.script.commands.len()), ("(get-value (q))", 3));
+    }
+}

@@ -1,0 +1,117 @@
+//! `unstable`: the target answers some forms of a script soon, and gives no answer on others.
+
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use rustc_hash::FxHashSet;
+
+use super::{Judgement, Meter, Property, Rigour};
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::candidate::failing;
+use crate::defects::oracle::forms::Form;
+use crate::defects::oracle::prover::Prover;
+use crate::smt::operator::perturbation::{renamed, shuffled};
+use crate::smt::smtlib::script::{Command, Script};
+use crate::solvers::evaluate::runtime::ran_out;
+use crate::solvers::solver::process::Interrupt;
+
+/// Forms of each change. They are the first ones of `matrix --perturb`.
+const FORMS: u32 = 4;
+/// So many forms must be answered, and so many not. With one, a reduction would keep a rare accident.
+const OF_EACH: usize = 2;
+/// A quick check ends if so many forms agree.
+const AGREEING: usize = 6;
+/// A quick check gives a form so many times what the answered ones took, but at least the shortest limit.
+const QUICK_FACTOR: f64 = 4.0;
+const SHORTEST: Duration = Duration::from_millis(250);
+
+#[derive(Debug)]
+pub(crate) struct Unstable<'a> {
+    target: &'a dyn Prover,
+    limit: Duration,
+    meter: &'a Meter,
+    quick: Mutex<Quick>,
+}
+
+/// What decides the limit of a quick check.
+#[derive(Debug)]
+struct Quick {
+    /// CPU seconds of an answered form of the last script that was unstable.
+    seconds: f64,
+    /// It doubles whenever a full check refutes quick ones.
+    margin: f64,
+}
+
+impl<'a> Unstable<'a> {
+    pub(crate) fn new(target: &'a dyn Prover, limit: Duration, meter: &'a Meter) -> Self {
+        let quick = Quick { seconds: limit.as_secs_f64(), margin: 1.0 };
+        Unstable { target, limit, meter, quick: Mutex::new(quick) }
+    }
+
+    fn quick(&self) -> MutexGuard<'_, Quick> {
+        self.quick.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn limit(&self, rigour: Rigour) -> Duration {
+        let Quick { seconds, margin } = *self.quick();
+        let quick = (QUICK_FACTOR * seconds).max(SHORTEST.as_secs_f64()) * margin;
+        if rigour == Rigour::Look { Duration::from_secs_f64(quick.min(self.limit.as_secs_f64())) } else { self.limit }
+    }
+}
+
+impl Property for Unstable<'_> {
+    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
+        let core = |form: &Script| self.meter.unsat_core([self.target], form, self.limit, interrupt);
+        for number in 1..=FORMS {
+            // A renaming keeps the positions of the assertions.
+            let of_renamed = core(&renamed(script, number))?;
+            if !of_renamed.is_empty() {
+                return Ok(of_renamed);
+            }
+            let form = shuffled(script, number);
+            let needed: FxHashSet<_> = core(&form)?.into_iter().flat_map(|it| form.commands[it].terms()).collect();
+            if !needed.is_empty() {
+                let is_needed =
+                    |&it: &usize| matches!(&script.commands[it], Command::Assert(term) if needed.contains(term));
+                return Ok((0..script.commands.len()).filter(is_needed).collect());
+            }
+        }
+        Ok(Vec::new())
+    }
+
+    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+        let (limit, mut answered, mut failed) = (self.limit(rigour), Vec::new(), 0);
+        for (done, form) in std::iter::once(Form::ORIGINAL).chain(Form::all(FORMS, self.target)).enumerate() {
+            if rigour == Rigour::Look && done >= AGREEING && (answered.is_empty() || failed == 0) {
+                break;
+            }
+            let run = form.run(script, self.target, limit, interrupt)?.timed;
+            self.meter.add(&run, ran_out(&run, limit));
+            if run.answer.is_refusal() {
+                break;
+            }
+            failed += usize::from(failing(&run, limit).is_some());
+            if run.answer.is_solved() && run.cpu_seconds <= self.limit.as_secs_f64() / 2.0 {
+                answered.push(run.cpu_seconds);
+            }
+            if answered.len() >= OF_EACH && failed >= OF_EACH {
+                answered.sort_by(f64::total_cmp);
+                self.quick().seconds = answered[OF_EACH - 1];
+                return Ok(Judgement::Holds);
+            }
+        }
+        Ok(Judgement::Fails)
+    }
+
+    fn is_provisional(&self) -> bool {
+        true
+    }
+
+    fn is_milestone_due(&self) -> bool {
+        true
+    }
+
+    fn distrust(&self) {
+        self.quick().margin *= 2.0;
+    }
+}

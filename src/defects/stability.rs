@@ -1,0 +1,154 @@
+//! Whether a solver answers a script in all its [forms](super::oracle::forms), in some, or in none.
+
+mod table;
+
+use std::time::Duration;
+
+use rayon::prelude::*;
+use serde::Serialize;
+
+use super::matrix::LeftOut;
+use super::oracle::OracleError;
+use super::oracle::forms::{Change, Form};
+use super::oracle::prover::Prover;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::process::Interrupt;
+
+/// The result of `matrix --perturb`. The fields are the keys of its JSON.
+#[derive(Debug, Serialize)]
+pub(crate) struct Stabilities {
+    pub(crate) limit_seconds: f64,
+    pub(crate) rows: Vec<Stability>,
+    pub(crate) left_out: Vec<LeftOut>,
+    /// Whether the user stopped it before the last row.
+    pub(crate) interrupted: bool,
+}
+
+/// One script on one solver.
+#[derive(Debug, Serialize)]
+pub(crate) struct Stability {
+    pub(crate) instance: String,
+    pub(crate) solver: String,
+    pub(crate) verdict: Verdict,
+    /// Of a script with several queries, a run is answered if it decides as many as the best run does.
+    queries: usize,
+    /// The script as it is comes first.
+    pub(crate) runs: Vec<Run>,
+}
+
+#[derive(Debug, Serialize)]
+pub(crate) struct Run {
+    #[serde(flatten)]
+    pub(crate) form: Form,
+    #[serde(flatten)]
+    pub(crate) answer: Answer,
+    pub(crate) seconds: f64,
+    /// `None` if the run says nothing: it was refused, killed or starved.
+    pub(crate) answered: Option<bool>,
+    decided_queries: usize,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Verdict {
+    Stable,
+    Unstable,
+    /// Only time runs out, and no answer comes within half of the limit. Noise could explain that.
+    NearTheLimit,
+    AlwaysSlow,
+    NeverAnswers,
+    /// At most one run says anything.
+    Unclear,
+}
+
+impl Stability {
+    /// Runs the script as it is, and in `count` forms of each change.
+    pub(crate) fn of(
+        (instance, script): (&str, &Script),
+        prover: &dyn Prover,
+        (count, limit): (u32, Duration),
+        interrupt: &Interrupt,
+    ) -> Result<Self, OracleError> {
+        let run = |form: Form| -> Result<Run, OracleError> {
+            let reply = form.run(script, prover, limit, interrupt)?;
+            let decided_queries = reply.answers(script).iter().filter(|it| it.is_solved()).count();
+            let (answer, seconds) = (reply.timed.answer, reply.timed.cpu_seconds);
+            let is_starved = answer == Answer::Timeout
+                && reply.timed.wall_seconds >= limit.as_secs_f64()
+                && seconds < limit.as_secs_f64() / 2.0;
+            let answered = match answer {
+                _ if answer.is_refusal() || is_starved => None,
+                Answer::Killed | Answer::Ignored(_) => None,
+                _ => Some(answer.is_solved() || matches!(answer, Answer::Unknown(_))),
+            };
+            Ok(Run { form, answer, seconds, answered, decided_queries })
+        };
+        let mut runs = vec![run(Form::ORIGINAL)?];
+        if !runs[0].answer.is_refusal() {
+            runs.extend(Form::all(count, prover).into_par_iter().map(run).collect::<Result<Vec<_>, _>>()?);
+        }
+        let most = runs.iter().map(|run| run.decided_queries).fold(1, usize::max);
+        for run in &mut runs {
+            run.answered = run.answered.map(|has_ended| has_ended && run.decided_queries == most);
+        }
+        let (verdict, queries) = (verdict(&runs, limit), script.queries().count());
+        Ok(Stability { instance: instance.to_owned(), solver: prover.name().to_owned(), verdict, queries, runs })
+    }
+
+    /// The runs of a change that are answered, and those that count.
+    fn count(&self, change: Change) -> (usize, usize) {
+        let counted = || self.runs.iter().filter(move |run| run.form.change == change).filter_map(|run| run.answered);
+        (counted().filter(|&it| it).count(), counted().count())
+    }
+
+    /// The best and the worst run. A run without an answer is worse than any with one.
+    pub(crate) fn extremes(&self) -> Option<[&Run; 2]> {
+        let counted = || self.runs.iter().filter(|run| run.answered.is_some());
+        let order =
+            |one: &&Run, other: &&Run| other.answered.cmp(&one.answered).then(one.seconds.total_cmp(&other.seconds));
+        Some([counted().min_by(order)?, counted().max_by(order)?])
+    }
+}
+
+fn verdict(runs: &[Run], limit: Duration) -> Verdict {
+    let those = |answered| -> Vec<&Run> { runs.iter().filter(|run| run.answered == Some(answered)).collect() };
+    let (good, bad) = (those(true), those(false));
+    let is_late = |run: &&Run| matches!(run.answer, Answer::Timeout | Answer::MemoryOut);
+    let is_close = |run: &&Run| run.seconds > limit.as_secs_f64() / 2.0;
+    match (good.is_empty(), bad.is_empty()) {
+        (true, true) => Verdict::Unclear,
+        (false, true) if good.len() == 1 => Verdict::Unclear,
+        (false, true) => Verdict::Stable,
+        (true, false) if bad.iter().all(is_late) => Verdict::AlwaysSlow,
+        (true, false) => Verdict::NeverAnswers,
+        (false, false) if bad.iter().all(is_late) && good.iter().all(is_close) => Verdict::NearTheLimit,
+        (false, false) => Verdict::Unstable,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_script_is_unstable_only_if_noise_cannot_explain_its_failures() {
+        let of = |runs: &[(Answer, f64)]| {
+            let run = |(answer, seconds): &(Answer, f64)| Run {
+                form: Form::ORIGINAL,
+                answered: Some(answer.is_solved()),
+                answer: answer.clone(),
+                seconds: *seconds,
+                decided_queries: 0,
+            };
+            verdict(&runs.iter().map(run).collect::<Vec<_>>(), Duration::from_secs(10))
+        };
+        let (late, unknown) = ((Answer::Timeout, 10.0), (Answer::Unknown(String::new()), 1.0));
+        assert_eq!(of(&[(Answer::Unsat, 1.0), (Answer::Unsat, 9.0)]), Verdict::Stable);
+        assert_eq!(of(&[(Answer::Unsat, 1.0), late.clone()]), Verdict::Unstable);
+        assert_eq!(of(&[(Answer::Unsat, 9.0), unknown.clone()]), Verdict::Unstable);
+        assert_eq!(of(&[(Answer::Unsat, 9.0), late.clone()]), Verdict::NearTheLimit);
+        assert_eq!(of(&[late.clone(), late.clone()]), Verdict::AlwaysSlow);
+        assert_eq!(of(&[late, unknown]), Verdict::NeverAnswers);
+    }
+}

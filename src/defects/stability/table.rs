@@ -1,0 +1,95 @@
+//! The stability of scripts as it is printed.
+
+use std::fmt::{self, Write};
+
+use super::{Run, Stabilities, Stability, Verdict};
+use crate::defects::matrix::LeftOut;
+use crate::defects::oracle::forms::Change;
+use crate::solvers::solver::answer::Answer;
+use crate::support::markdown::{plain, plain_cell};
+
+impl Stabilities {
+    pub(crate) fn markdown(&self) -> String {
+        let mut out = String::new();
+        // A string cannot fail to be written to.
+        let _ = self.write(&mut out);
+        out
+    }
+
+    fn write(&self, out: &mut String) -> fmt::Result {
+        writeln!(out, "| instance | solver | as it is | seeds | renamings | orders | quickest | slowest | verdict |")?;
+        writeln!(out, "| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | --- |")?;
+        for row in &self.rows {
+            let count = |change| match row.count(change) {
+                (_, 0) => "-".to_owned(),
+                (answered, all) => format!("{answered} of {all}"),
+            };
+            let extremes = row.extremes().map_or_else(|| "- | -".to_owned(), |runs| runs.map(Run::cell).join(" | "));
+            let (instance, solver, original) = (plain_cell(&row.instance), plain_cell(&row.solver), row.runs[0].cell());
+            let (counts, verdict) = (Change::ALL.map(count).join(" | "), row.verdict.words());
+            writeln!(out, "| {instance} | {solver} | {original} | {counts} | {extremes} | {verdict} |")?;
+        }
+        writeln!(
+            out,
+            "\nThe counts are of forms that are answered within {} s. Times are CPU seconds.",
+            self.limit_seconds
+        )?;
+        let remarks = self.rows.iter().flat_map(|row| {
+            row.remarks().into_iter().map(|remark| format!("{}, {}: {remark}", row.instance, row.solver))
+        });
+        let left_out =
+            self.left_out.iter().map(|LeftOut { instance, reason }| format!("{instance} is left out: {reason}"));
+        for (number, line) in remarks.chain(left_out).enumerate() {
+            writeln!(out, "{}- {}", if number == 0 { "\n" } else { "" }, plain(&line))?;
+        }
+        if self.interrupted {
+            writeln!(out, "\nInterrupted: the table has only the rows that were finished.")
+        } else {
+            Ok(())
+        }
+    }
+}
+
+impl Stability {
+    fn remarks(&self) -> Vec<String> {
+        let first = |is_it: fn(&Run) -> bool| self.runs.iter().find(|run| is_it(run));
+        let mut remarks = Vec::new();
+        if self.verdict == Verdict::NearTheLimit {
+            remarks.push("no answer comes within half of the limit, so raise --limit".to_owned());
+        }
+        if let Some((sat, unsat)) = first(|run| run.answer == Answer::Sat).zip(first(|run| run.answer == Answer::Unsat))
+        {
+            remarks.push(format!("{} is sat, but {} is unsat", sat.form, unsat.form));
+        }
+        if let Some(run) = first(|run| matches!(run.answer, Answer::Crash(_))) {
+            remarks.push(format!("{} ends in a {}", run.form, run.answer));
+        }
+        if let Some(run) = first(|run| run.answered.is_none()) {
+            remarks.push(format!("{} is not counted: {}", run.form, run.answer));
+        }
+        let most = self.runs.iter().map(|run| run.decided_queries).max().unwrap_or(0);
+        if (1..self.queries).contains(&most) {
+            remarks.push(format!("no form decides more than {most} of the {} queries", self.queries));
+        }
+        remarks
+    }
+}
+
+impl Run {
+    fn cell(&self) -> String {
+        format!("{} {:.2}", self.answer.name(), self.seconds)
+    }
+}
+
+impl Verdict {
+    fn words(self) -> &'static str {
+        match self {
+            Verdict::Stable => "stable",
+            Verdict::Unstable => "unstable",
+            Verdict::NearTheLimit => "near the limit",
+            Verdict::AlwaysSlow => "always slow",
+            Verdict::NeverAnswers => "never answers",
+            Verdict::Unclear => "unclear",
+        }
+    }
+}
