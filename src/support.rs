@@ -12,4 +12,5 @@ pub mod shell; // words for the shell
 pub(crate) mod spreadsheet; // others' text in the CSV that we write
 pub(crate) mod stderr; // the one way to standard error
 pub(crate) mod storage; // files that survive a crash, and the format version
+pub(crate) mod text; // long text in a short place
 pub(crate) mod threads; // the worker threads behind --jobs

@@ -37,6 +37,7 @@ fuzz_target!(|bytes: &[u8]| {
     }
     let output = String::from_utf8_lossy(stdout);
     assert!(mulstringfuzz::explain::statistics(&output).len() <= output.len());
+    assert!(mulstringfuzz::explain::quantifier_instances(&output).len() <= output.lines().count());
     assert!(mulstringfuzz::explain::sampled_frames(&output).count() <= output.lines().count());
     if let Some(version) = Version::find_in(&output) {
         assert_eq!(version.to_string().parse(), Ok(version));

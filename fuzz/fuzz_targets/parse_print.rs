@@ -6,7 +6,7 @@ use std::collections::HashSet;
 use libfuzzer_sys::fuzz_target;
 use mulstringfuzz::smtlib::canonical::canonical_hash;
 use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::parser::{ParseOptions, parse, parse_all, parse_lenient};
+use mulstringfuzz::smtlib::parser::{ParseOptions, parse, parse_all, parse_keeping, parse_lenient};
 use mulstringfuzz::smtlib::printer::{PrintOptions, print};
 use mulstringfuzz::smtlib::script::{Command, Script};
 use mulstringfuzz::smtlib::sort::Sort;
@@ -63,7 +63,17 @@ fuzz_target!(|text: &str| {
     let refuses_bvxnor = errors
         .first()
         .is_some_and(|error| error.found.starts_with("bvxnor applied to") && error.found.matches("BitVec").count() > 2);
-    match parse(text, "fuzz", &options) {
+    let checked = parse(text, "fuzz", &options);
+    match (parse_keeping(text, "fuzz", options), &checked) {
+        (Ok((kept, None)), Ok(whole)) => assert!(kept == *whole, "it keeps as text what checks"),
+        (Ok((kept, Some(first))), Err(error)) => {
+            assert_eq!(first, *error);
+            drop(print(&kept, Dialect::SmtLib26, &PrintOptions::default()));
+        }
+        (Err(first), Err(error)) => assert_eq!(first, *error),
+        _ => panic!("only one of two ways to read it finds an error"),
+    }
+    match checked {
         Ok(whole) => {
             assert!(refuses_bvxnor || (errors.is_empty() && script == whole), "two ways to read it differ");
             assert!(lenient.is_ok_and(|lenient| lenient == whole), "the lenient way to read it differs");

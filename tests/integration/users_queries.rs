@@ -46,6 +46,17 @@ fn what_z3_reads_is_run_and_a_misspelled_name_stays_an_error() {
 }
 
 #[test]
+fn cvc5_gets_no_conversion_in_a_logic_of_reals_and_keeps_the_models_that_it_must_block() {
+    let reals = "(set-logic QF_LRA)(declare-const r Real)(declare-const p Bool)\
+        (assert (let ((n (ite p 3 -4))) (< (+ n 1) r n)))(check-sat)";
+    let folder = Folder::new(reals, &["cvc5@1.4.2"]);
+    let blocked = "(set-option :produce-models true)(set-logic ALL)(declare-const p Bool)(assert p)(check-sat)\
+        (block-model-values (p))(check-sat)";
+    folder.write("b.smt2", blocked);
+    has(&folder.run("matrix a.smt2 b.smt2 --solver cvc5@1.4.2"), &["| a | unsat", "| b | unsat"]);
+}
+
+#[test]
 fn an_unstable_query_is_counted_written_and_reduced() {
     let folder = Folder::new(UNSTABLE, &["z3@5.5.0"]);
     folder.write("b.smt2", "(declare-const n Int)(assert (> n 1))(assert (< n 1))(check-sat)");
@@ -106,6 +117,30 @@ fn a_script_that_takes_a_gigabyte_has_that_property_and_a_small_one_does_not() {
     let folder = Folder::new(wide, &["z3@5.5.0", "cvc5@1.4.2"]);
     let reduce = "--keep memory --target z3@5.5.0 --reference cvc5@1.4.2 --limit 30s --strategy ddmin --keep-names";
     has(&folder.run(&format!("reduce a.smt2 {reduce}")), &["bvule", "z3@5.5.0 takes 1 GB or more"]);
+    folder.run("triage a.smt2 --target z3@5.5.0 --reference cvc5@1.4.2 --limit 30s --no-explain --out t");
+    let issue = folder.read("t/issue.md");
+    has(&issue, &["GB of memory or more", "(_ bv0 150000)", "The script needs `bvule`", "Reduced from 87 bytes"]);
+    has(&folder.ends(1, "regress t --target z3@5.5.0"), &["FAIL", " MB "]);
     folder.write("b.smt2", wide.replace("150000", "8"));
     has(&folder.ends(2, &format!("reduce b.smt2 {reduce}")), &["where it must take 1000 MB"]);
+}
+
+#[test]
+fn a_reference_that_needs_more_than_a_tenth_of_the_limit_still_confirms_a_users_script() {
+    let script = "(declare-const s String)(declare-const t String)(declare-const f Float32)(declare-const g Float32)\
+        (assert (< (str.to_int s) (str.to_int t)))(assert (fp.isSubnormal (fp.mul RTZ f g)))(check-sat)";
+    let folder = Folder::new(script, &["z3@5.5.0", "cvc5@1.4.2"]);
+    // This is six times what the reference takes.
+    let limit = option(limit_for("cvc5@1.4.2", script, Duration::ZERO) / 5);
+    let line = format!("triage a.smt2 --target z3@5.5.0 --reference cvc5@1.4.2 --limit {limit} --no-explain --out t");
+    has(&folder.run(&line), &["confirmed as defect 001"]);
+}
+
+#[test]
+fn a_solver_that_ignores_its_own_timeout_is_said_to() {
+    let script = "(declare-const w String)(assert (str.in_re (str.++ \"q\" w) \
+        (re.* (re.++ (re.* (str.to_re \"r\")) (re.opt (str.to_re \"s\"))))))(check-sat)";
+    let folder = Folder::new(script, &["cvc4@1.8", "z3@5.5.0"]);
+    let said = folder.run("explain a.smt2 --target cvc4@1.8 --reference z3@5.5.0 --limit 1s --budget 1ms");
+    has(&said, &["The solver ignores its own timeout: with `(set-option :tlimit-per 50)`"]);
 }

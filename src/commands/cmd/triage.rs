@@ -120,6 +120,12 @@ pub fn run(args: &TriageArgs, interrupt: &Interrupt, output: &mut dyn Write) -> 
         Next::on("matrix --limit 1m", &args.out)
             .with_solvers(&request.target, &request.reference)
             .tell(args.profiles.as_deref());
+    } else if let [script] = &request.inputs[..]
+        && script.is_file()
+        && list.stopped.is_none()
+    {
+        // This needs no reference that answers.
+        Next::on("matrix --perturb 4", script).with("--solver", [&request.target]).tell(args.profiles.as_deref());
     }
     Ok(match () {
         () if interrupt.is_set() => Status::Interrupted,

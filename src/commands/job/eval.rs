@@ -19,6 +19,10 @@ use crate::smt::smtlib::printer::print_term;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::term::{TermId, Terms};
 use crate::solvers::solver::answer::Answer;
+use crate::support::text::shortened;
+
+/// Characters of a term or a value that are shown.
+const LONGEST_SHOWN: usize = 120;
 
 /// What is asked of a script and a model.
 #[derive(Clone, Debug)]
@@ -182,7 +186,7 @@ fn verdict(outcome: &Outcome) -> (&'static str, Option<String>) {
 
 fn shown_atom(terms: &Terms, atom: Evidence) -> Atom {
     let value = |outcome: Outcome| match outcome {
-        Ok(value) => shortened(value.to_string()),
+        Ok(value) => shortened(&value.to_string(), LONGEST_SHOWN),
         Err(Open::Free) => "free".to_owned(),
         Err(why) => format!("unknown ({why})"),
     };
@@ -192,16 +196,7 @@ fn shown_atom(terms: &Terms, atom: Evidence) -> Atom {
 }
 
 fn shown(terms: &Terms, term: TermId) -> String {
-    shortened(print_term(terms, term, Dialect::SmtLib26).unwrap_or_else(|error| error.to_string()))
-}
-
-/// The beginning of a text that is too long to read.
-fn shortened(text: String) -> String {
-    const LONGEST_SHOWN: usize = 120;
-    match text.char_indices().nth(LONGEST_SHOWN) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text,
-    }
+    shortened(&print_term(terms, term, Dialect::SmtLib26).unwrap_or_else(|error| error.to_string()), LONGEST_SHOWN)
 }
 
 /// Line and column of each `(assert …)`, in order.

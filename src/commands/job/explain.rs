@@ -81,8 +81,13 @@ impl Explained {
 
     pub(crate) fn json(&self) -> serde_json::Result<String> {
         let Explanation { where_time_goes, growth } = &self.explanation;
-        let json = serde_json::json!({ "where_time_goes": where_time_goes, "growth": growth, "stuck": self.location.json(),
-"against": self.against, "quantifiers": self.quantifiers });
+        let json = serde_json::json!({
+            "where_time_goes": where_time_goes,
+            "growth": growth,
+            "stuck": self.location.json(),
+            "against": self.against,
+            "quantifiers": self.quantifiers,
+        });
         Ok(serde_json::to_string_pretty(&json)? + "\n")
     }
 }

@@ -15,7 +15,7 @@ use crate::commands::job::place::new_folder;
 use crate::commands::job::solvers::provers;
 use crate::commands::job::users_script::Reader;
 use crate::defects::matrix::{Cell, LeftOut, Matrix, Measure, Subject, Verdict};
-use crate::defects::oracle::all_commands::computes;
+use crate::defects::oracle::all_commands::asks_anything;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::NO_QUERY;
 use crate::report;
@@ -179,8 +179,7 @@ fn read_subject(instance: &Instance, with_assignment: bool, reader: &Reader<'_>)
     let script = reader.whole(&file, &text)?;
     // Solvers say something of nothing, too.
     ensure!(!script.commands.is_empty(), "{} holds no command: expected a script", file.display());
-    let is_timed = !with_assignment && script.commands.iter().any(computes);
-    let script = if is_timed { script } else { with_query(&file, script)? };
+    let script = if !with_assignment && asks_anything(&script) { script } else { with_query(&file, script)? };
     if instance.reduced.is_none() {
         warn_of_escapes(&file, &text, "(set-info :smt-lib-version VERSION)");
     }

@@ -4,14 +4,11 @@ use std::path::Path;
 use std::sync::OnceLock;
 use std::time::Duration;
 
-use anyhow::ensure;
-
-use super::input::dialect_in_run;
+use super::input::{dialect_in_run, with_query};
 use super::solvers::provided;
 use crate::defects::oracle::all_commands::{AllCommands, computes, with_only};
 use crate::defects::oracle::model::remove_idle_printing;
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
-use crate::defects::oracle::queries::NO_QUERY;
 use crate::smt::smtlib::parser::{ParseOptions, parse_keeping};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::answer::Answer;
@@ -64,9 +61,7 @@ impl<'a> Reader<'a> {
 
     /// The script without the commands that only print, unless one of them is what the first solver is slow on.
     pub(crate) fn slow_part(&self, file: &Path, text: &str, limit: Duration) -> anyhow::Result<Script> {
-        let whole = self.whole(file, text)?;
-        ensure!(whole.queries().next().is_some(), "{} {NO_QUERY}", file.display());
-        self.up_to_slow_command(file, &whole, limit)
+        self.up_to_slow_command(file, &with_query(file, self.whole(file, text)?)?, limit)
     }
 
     pub(crate) fn up_to_slow_command(&self, file: &Path, whole: &Script, limit: Duration) -> anyhow::Result<Script> {

@@ -23,7 +23,7 @@ pub struct DefectReport<'a> {
 impl DefectReport<'_> {
     /// One line that says which solver fails how, and which does not.
     pub fn title(&self) -> String {
-        evidence::title(self.confirmed)
+        evidence::title(self.confirmed, &self.for_target.text)
     }
 
     /// The report, in Markdown.

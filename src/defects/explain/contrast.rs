@@ -16,10 +16,12 @@ use crate::solvers::evaluate::written::text_for;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::markdown::{cell, code};
+use crate::support::text::shortened;
 
 /// Commands of each script, and functions of each hot path, that are listed.
 const MOST_LISTED: usize = 6;
-const MOST_BYTES: usize = 100;
+/// Characters of a command or a term that are shown.
+pub(super) const MOST_SHOWN: usize = 100;
 
 /// The fields are the keys of `against` in the JSON of `explain`.
 #[derive(Debug, Serialize)]
@@ -54,20 +56,7 @@ impl Contrast {
         };
         let (only_in_slow, only_in_fast) = (only(&slow_text, &fast_text), only(&fast_text, &slow_text));
         let sampled = sampler.sample(target, &fast_text, limit, &Meter::default(), interrupt)?.ok();
-        let stacks = [location.stacks(), sampled.as_ref()];
-        let mut seen = BTreeSet::new();
-        let names = stacks.iter().flatten().flat_map(|it| it.hot_path().into_iter().rev().take(MOST_LISTED));
-        let function = |(name, _): (&str, f64)| {
-            let milliseconds =
-                |stacks: Option<&Stacks>| stacks.map_or(0.0, |it| (it.share(name) * it.samples() as f64).round());
-            Function {
-                name: name.to_owned(),
-                slow_milliseconds: milliseconds(stacks[0]),
-                fast_milliseconds: milliseconds(stacks[1]),
-            }
-        };
-        let are_sampled = stacks.iter().all(Option::is_some);
-        let functions = names.filter(|(name, _)| are_sampled && seen.insert(*name)).map(function).collect();
+        let functions = location.stacks().zip(sampled.as_ref()).map(hot_functions).unwrap_or_default();
         let same_meaning = canonical_hash(slow) == canonical_hash(fast);
         Ok(Contrast { same_meaning, only_in_slow, only_in_fast, functions })
     }
@@ -91,7 +80,7 @@ impl Contrast {
                 writeln!(out, "{} lines are only in the {side} script.\n", lines.len())?;
                 continue;
             }
-            let shown: Vec<String> = lines.iter().map(|line| code(&shortened(line))).collect();
+            let shown: Vec<String> = lines.iter().map(|line| code(&shortened(line, MOST_SHOWN))).collect();
             writeln!(out, "Only the {side} script has {}.\n", shown.join(", "))?;
         }
         if self.functions.is_empty() {
@@ -104,10 +93,14 @@ impl Contrast {
     }
 }
 
-pub(super) fn shortened(text: &str) -> String {
-    if text.len() > MOST_BYTES {
-        format!("{}…", &text[..text.floor_char_boundary(MOST_BYTES)])
-    } else {
-        text.to_owned()
-    }
+/// The innermost functions of both hot paths, each with its time in both runs.
+fn hot_functions((slow, fast): (&Stacks, &Stacks)) -> Vec<Function> {
+    let mut seen = BTreeSet::new();
+    let names = [slow, fast].into_iter().flat_map(|it| it.hot_path().into_iter().rev().take(MOST_LISTED));
+    let function = |(name, _): (&str, f64)| {
+        let [slow_milliseconds, fast_milliseconds] =
+            [slow, fast].map(|it| (it.share(name) * it.samples() as f64).round());
+        Function { name: name.to_owned(), slow_milliseconds, fast_milliseconds }
+    };
+    names.filter(|(name, _)| seen.insert(*name)).map(function).collect()
 }

@@ -51,7 +51,7 @@ pub(super) fn growing(
 }
 
 /// The option by which a solver limits the milliseconds of each query.
-pub(super) fn time_option(solver: &Solver) -> Option<&'static str> {
+fn time_option(solver: &Solver) -> Option<&'static str> {
     match solver.profile.family() {
         family if family.starts_with("z3") => Some("timeout"),
         family if family.starts_with("cvc") => Some("tlimit-per"),

@@ -131,7 +131,7 @@ impl Location {
         if let Some(function) = self.function() {
             writeln!(
                 out,
-                "It loops in {} ({:.0} % of the samples). The fix may be elsewhere.\n",
+                "It is in {} in {:.0} % of the samples. The fix may be elsewhere.\n",
                 code(function),
                 100.0 * stacks.share(function)
             )?;
@@ -191,7 +191,7 @@ mod tests {
         insta::assert_snapshot!(location.markdown(true), @r"
         ## Where the solver is stuck
 
-        It loops in `split` (75 % of the samples). The fix may be elsewhere.
+        It is in `split` in 75 % of the samples. The fix may be elsewhere.
 
         The hot path of 40 stacks, sampled every millisecond. Each function runs inside the one below it.
 

@@ -28,6 +28,8 @@ pub use hot::{Hot, RunTotals, hot};
 pub(crate) use location::{FLAME_GRAPH, Location, are_versions};
 pub(crate) use names::{function_of, readable};
 pub(crate) use quantifiers::Instantiations;
+#[doc(hidden)]
+pub use quantifiers::quantifier_instances;
 pub use rank::{HotFunction, HotLine, Ranking};
 pub(crate) use sampler::Sampler;
 #[doc(hidden)]

@@ -8,7 +8,7 @@ use std::time::Duration;
 use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
 use serde::Serialize;
 
-use super::contrast::shortened;
+use super::contrast::MOST_SHOWN;
 use crate::defects::oracle::OracleError;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::printer::print_term;
@@ -20,6 +20,7 @@ use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::{Interrupt, Limits};
 use crate::support::markdown::{cell, code};
+use crate::support::text::shortened;
 
 const MOST_LISTED: usize = 10;
 /// A quantifier is listed if the slow script has so many times its instances, and at least the least.
@@ -51,19 +52,24 @@ impl Instantiations {
         if !target.profile.family().starts_with("z3") || !(0..slow.terms.len() as u32).any(is_quantifier) {
             return Ok(None);
         }
-        let (named, texts) = with_names(slow, fast.unwrap_or(slow));
+        let (named, terms) = with_names(slow, fast.unwrap_or(slow));
         let of_slow = counted(&named, target, limit, interrupt)?.unwrap_or_default();
         let of_fast =
             fast.map(|fast| counted(&with_names(fast, slow).0, target, limit, interrupt)).transpose()?.flatten();
         let quantifier = |(name, &slow): (&String, &u64)| Quantifier {
             fast: of_fast.as_ref().map(|counts| counts.get(name).copied().unwrap_or(0)),
-            name: texts.get(name).unwrap_or(name).clone(),
+            name: name.clone(),
             slow,
         };
         let mut all: Vec<Quantifier> = of_slow.iter().map(quantifier).collect();
         all.retain(|it| it.slow >= LEAST.max(FACTOR * it.fast.unwrap_or(0)));
         all.sort_by_key(|it| std::cmp::Reverse(it.slow - it.fast.unwrap_or(0)));
         all.truncate(MOST_LISTED);
+        for it in &mut all {
+            if let Some(&term) = terms.get(&it.name) {
+                it.name = shortened(&print_term(&slow.terms, term, Dialect::SmtLib26).unwrap_or_default(), MOST_SHOWN);
+            }
+        }
         Ok((!of_slow.is_empty()).then_some(Instantiations(all)))
     }
 
@@ -100,12 +106,13 @@ fn counted(
     if answer == Answer::Interrupted {
         Err(OracleError::Interrupted)
     } else {
-        Ok(run.succeeded().then(|| profile(&run.stderr_text())))
+        Ok(run.succeeded().then(|| quantifier_instances(&run.stderr_text())))
     }
 }
 
 /// Reads lines such as `[quantifier_instances] name : 12 : 1 : 2`.
-fn profile(printed: &str) -> BTreeMap<String, u64> {
+#[doc(hidden)]
+pub fn quantifier_instances(printed: &str) -> BTreeMap<String, u64> {
     let mut counts = BTreeMap::<String, u64>::new();
     for line in printed.lines().filter_map(|line| line.strip_prefix("[quantifier_instances]")) {
         let mut fields = line.split(" : ").map(str::trim);
@@ -117,13 +124,13 @@ fn profile(printed: &str) -> BTreeMap<String, u64> {
     counts
 }
 
-/// The script with a `:qid` for each quantifier that has none, and the texts of those. Z3 would name them by their lines, but
+/// The script with a `:qid` for each quantifier that has none, and those quantifiers by it. Z3 would name them by their lines, but
 /// these names are the same in the `other` script after a renaming or in another order.
-fn with_names(script: &Script, other: &Script) -> (Script, BTreeMap<String, String>) {
+fn with_names(script: &Script, other: &Script) -> (Script, BTreeMap<String, TermId>) {
     let shared: FxHashSet<Symbol> = other.declarations().map(|it| it.name).collect();
     let own = script.declarations().map(|it| it.name).filter(|it| !shared.contains(it));
     let places: FxHashMap<Symbol, usize> = own.zip(0..).collect();
-    let (mut named, mut texts) = (script.clone(), BTreeMap::new());
+    let (mut named, mut unnamed) = (script.clone(), BTreeMap::new());
     let (mut hashes, mut results) = (Vec::<u64>::new(), Vec::<TermId>::new());
     for term in (0..script.terms.len() as u32).map(TermId) {
         let parts = script.terms.parts(term);
@@ -144,15 +151,14 @@ fn with_names(script: &Script, other: &Script) -> (Script, BTreeMap<String, Stri
                 let head = Head::Annotation(Symbol::new(&format!(":qid q{hash:x} {attributes}")));
                 *body =
                     named.terms.intern(Parts { head, sort: parts.sort, arguments: &[inner], words: &[], binders: &[] });
-                let text = print_term(&script.terms, term, Dialect::SmtLib26).unwrap_or_default();
-                texts.insert(format!("q{hash:x}"), shortened(&text));
+                unnamed.insert(format!("q{hash:x}"), term);
             }
         }
         hashes.push(hash);
         results.push(named.terms.with_arguments(term, &arguments));
     }
     named.commands.iter_mut().flat_map(Command::terms_mut).for_each(|term| *term = results[term.0 as usize]);
-    (named, texts)
+    (named, unnamed)
 }
 
 #[cfg(test)]
@@ -174,6 +180,6 @@ mod tests {
     #[test]
     fn the_lines_of_one_name_add_up() {
         let printed = "[quantifier_instances]  a : 12 : 1\nWARNING\n[quantifier_instances] a :      3 :   0 : 1\n";
-        assert_eq!(profile(printed), BTreeMap::from([("a".to_owned(), 15)]));
+        assert_eq!(quantifier_instances(printed), BTreeMap::from([("a".to_owned(), 15)]));
     }
 }

@@ -10,8 +10,9 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::reduce::cosmetics::renamed;
 use crate::smt::smtlib::script::{Command, Script};
+use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::TermId;
+use crate::smt::smtlib::term::{Head, TermId};
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::process::Interrupt;
 
@@ -52,6 +53,16 @@ const LOGICS: [Logic; 5] = [
 /// The name of the smallest logic of those known here that has a script's sorts and functions.
 pub fn logic_name(script: &Script) -> Option<&'static str> {
     logic_for(script).map(|logic| logic.name)
+}
+
+/// The same if the script is surely of it. Sorts do not tell whether it has quantifiers, or which arithmetic.
+pub(crate) fn certain_logic(script: &Script) -> Option<&'static str> {
+    let script = script.compacted();
+    let is_beyond = |term| {
+        matches!(script.terms.head(term), Head::Forall | Head::Exists)
+            || (script.terms.sort(term) == Sort::INT && !matches!(script.terms.head(term), Head::Literal(_)))
+    };
+    logic_name(&script).filter(|_| !(0..script.terms.len() as u32).map(TermId).any(is_beyond))
 }
 
 /// The smallest of [`LOGICS`] that has a script's sorts and functions; none if there is no such one.

@@ -11,10 +11,11 @@ use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::evaluate::runtime::ran_out_as_recorded;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
+use crate::support::text::shortened;
 
 /// A command that ends is called slow if it adds the time of the queries, and so many seconds more.
 const NOTICEABLE_SECONDS: f64 = 0.25;
-/// Bytes of a command that a message shows.
+/// Characters of a command that a message shows.
 const MOST_SHOWN: usize = 60;
 
 /// Whether a command is no query and changes no answer, but may take a solver long.
@@ -23,6 +24,11 @@ pub(crate) fn computes(command: &Command) -> bool {
     matches!(command, Command::GetValue(_))
         || (is_any(&["get-", "eval", "simplify", "apply", "check-synth", "find-synth"])
             && !is_any(&["get-info", "get-option", "get-assertions"]))
+}
+
+/// Whether a solver has anything to do on a script.
+pub(crate) fn asks_anything(script: &Script) -> bool {
+    script.commands.iter().any(|command| command.is_query() || computes(command))
 }
 
 /// A solver's work on all commands of a script.
@@ -97,12 +103,18 @@ fn stopped(run: &Timed, limit: Duration) -> Option<Timed> {
     }
 }
 
+/// Whether a command of the script excludes a model, which cvc5 refuses without `:produce-models`.
+pub(super) fn blocks_models(script: &Script) -> bool {
+    script.commands.iter().any(|command| command.is_other("block-model"))
+}
+
 /// The script with only those computing commands that stand at these positions, which are sorted.
 pub(crate) fn with_only(script: &Script, kept: &[usize]) -> Script {
+    let needs_models = !kept.is_empty() || blocks_models(script);
     let (mut script, mut positions) = (script.clone(), 0..);
     script.commands.retain(|command| {
         let is_kept = positions.next().is_some_and(|it| kept.binary_search(&it).is_ok());
-        let is_needless = kept.is_empty() && command.is_other("set-option :produce-models");
+        let is_needless = !needs_models && command.is_other("set-option :produce-models");
         is_kept || !(computes(command) || is_needless)
     });
     script
@@ -111,8 +123,7 @@ pub(crate) fn with_only(script: &Script, kept: &[usize]) -> Script {
 fn last_command(script: &Script) -> String {
     let alone = Script { commands: script.commands.last().cloned().into_iter().collect(), terms: script.terms.clone() };
     let text = print(&alone, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default();
-    let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    if text.len() > MOST_SHOWN { format!("{}…", &text[..text.floor_char_boundary(MOST_SHOWN)]) } else { text }
+    shortened(&text.split_whitespace().collect::<Vec<_>>().join(" "), MOST_SHOWN)
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! What a script asks: its questions alone, its question for a model, and a reference's model as a script of its own, in which
 //! the values that it gives are asserted.
 
-use super::all_commands::computes;
+use super::all_commands::{blocks_models, computes};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::expression::expression_length;
 use crate::smt::smtlib::parser::{self, ParseOptions};
@@ -114,18 +114,19 @@ pub(super) fn is_option_of_solver(command: &Command) -> bool {
 /// solver that refuses such a command would seem to refuse the script. Options of the script's own stay, but for those
 /// that decide what is printed.
 pub fn remove_printing(script: &mut Script) {
-    script.commands.truncate(script.commands.iter().position(|command| command.is_other("exit")).unwrap_or(usize::MAX));
-    script.commands.retain(|command| match command {
-        Command::Other(text) if text.as_str().starts_with("(set-option") => is_option_of_solver(command),
-        command => !only_prints(command),
-    });
+    let needs_models = blocks_models(script);
+    remove_printing_but(script, |command| needs_models && command.is_other("set-option :produce-models"));
 }
 
 /// The same, but the commands that may take a solver long stay, and so does the option that they need.
 pub(crate) fn remove_idle_printing(script: &mut Script) {
+    remove_printing_but(script, |command| computes(command) || command.is_other("set-option :produce-models"));
+}
+
+fn remove_printing_but(script: &mut Script, stays: impl Fn(&Command) -> bool) {
     script.commands.truncate(script.commands.iter().position(|command| command.is_other("exit")).unwrap_or(usize::MAX));
     script.commands.retain(|command| match command {
-        _ if computes(command) || command.is_other("set-option :produce-models") => true,
+        _ if stays(command) => true,
         _ if command.is_other("set-option") => is_option_of_solver(command),
         _ => !only_prints(command),
     });

@@ -180,7 +180,7 @@ impl Confirmation<'_> {
         let search_limit = self.settings.search_limit;
         self.confirm_with(
             script,
-            Shorter { seeds: search_limit, reference: search_limit / REFERENCE_SHARE },
+            PerScript { seeds: search_limit, reference: search_limit / REFERENCE_SHARE, is_users: false },
             known,
             on_run,
             interrupt,
@@ -191,7 +191,7 @@ impl Confirmation<'_> {
     pub(crate) fn confirm_with(
         &self,
         script: &Script,
-        limits: Shorter,
+        limits: PerScript,
         known: &[RunRow],
         on_run: &(dyn Fn(&RunRow) + Sync),
         interrupt: &Interrupt,
@@ -217,7 +217,7 @@ impl Confirmation<'_> {
     fn evidence(
         &self,
         script: &Script,
-        Shorter { seeds: seed_limit, reference: quick }: Shorter,
+        PerScript { seeds: seed_limit, reference: quick, is_users }: PerScript,
         ledger: &Ledger<'_>,
         interrupt: &Interrupt,
     ) -> Result<Evidence, OracleError> {
@@ -227,10 +227,11 @@ impl Confirmation<'_> {
         };
         let verifiers =
             Verifiers { reference: self.reference, others: self.verifiers, limit: self.settings.verify_limit };
+        let believes_sat = is_users || self.target.family() == self.reference.family();
         let verification = match verifiers.verify(script, &claim, ledger, interrupt)? {
             Verified::Yes(verification) => verification,
             Verified::Contradicted(found) => return Ok(Err((Reason::Contradicted, vec![*found]))),
-            Verified::Undecided if verifiers.is_plausible(script, &claim, self.target, interrupt)? => {
+            Verified::Undecided if verifiers.is_plausible(script, &claim, believes_sat, interrupt)? => {
                 Verification::nobody()
             }
             Verified::Undecided => return Ok(Err((Reason::Unverified, vec![]))),
@@ -336,13 +337,15 @@ impl Confirmation<'_> {
     }
 }
 
-/// The limits of a confirmation that may differ from script to script.
+/// What a confirmation asks that may differ from script to script.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Shorter {
+pub(crate) struct PerScript {
     /// CPU time of each run of the seed profile.
     pub(crate) seeds: Duration,
     /// CPU time within which the reference must answer.
     pub(crate) reference: Duration,
+    /// Whether it comes from a user. A search would collect the reference's wrong answers, so it needs more proof of a `sat`.
+    pub(crate) is_users: bool,
 }
 
 /// Whether the target runs out of memory, or takes much of it for the right answer.

@@ -143,20 +143,19 @@ impl Verifiers<'_> {
     }
 
     /// Whether an answer that nobody has verified is enough to call the target slow. An `unsat` is, unless small values
-    /// satisfy the script. A `sat` is if it comes from a version of the target, and nothing refutes its model.
+    /// satisfy the script. A `sat` is if the caller `believes_sat`, and nothing refutes its model.
     pub(super) fn is_plausible(
         &self,
         script: &Script,
         claim: &RunRow,
-        target: &dyn Prover,
+        believes_sat: bool,
         interrupt: &Interrupt,
     ) -> Result<bool, OracleError> {
         if claim.timed.answer == Answer::Unsat {
             let question = Question { script, seed: None, limit: self.limit, check_model: false };
             return Ok(ModelSearch.ask(&question, interrupt)?.timed.answer != Answer::Sat);
         }
-        Ok(target.family() == self.reference.family()
-            && !Testimony::of(self.reference, script, self.limit, interrupt)?.model_is_wrong())
+        Ok(believes_sat && !Testimony::of(self.reference, script, self.limit, interrupt)?.model_is_wrong())
     }
 
     fn verify_model(

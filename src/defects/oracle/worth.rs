@@ -12,6 +12,7 @@ use crate::smt::smtlib::expression::expression_length;
 use crate::smt::smtlib::printer::print_term;
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::term::{TermId, Terms};
+use crate::support::text::shortened;
 
 /// The most atoms that are shown of an assertion.
 const MOST_ATOMS: usize = 8;
@@ -88,7 +89,7 @@ pub fn worth(script: &Script, interpretation: &Interpretation, limits: Limits) -
 /// The assertion and the atoms that decide it, a line each.
 pub fn shown_evidence(script: &Script, evaluator: &mut Evaluator<'_>, assertion: TermId) -> Vec<String> {
     let shown_outcome = |outcome: &Result<Value, Open>| match outcome {
-        Ok(value) => shortened(value.to_string()),
+        Ok(value) => shortened(&value.to_string(), SHOWN),
         Err(why) => why.to_string(),
     };
     let outcome = evaluator.value(assertion);
@@ -109,11 +110,7 @@ pub fn shown_evidence(script: &Script, evaluator: &mut Evaluator<'_>, assertion:
 
 fn shown(terms: &Terms, term: TermId) -> String {
     // This dialect spells everything.
-    shortened(print_term(terms, term, Dialect::SmtLib26).unwrap_or_default())
-}
-
-fn shortened(text: String) -> String {
-    if text.chars().count() <= SHOWN { text } else { text.chars().take(SHOWN).chain("…".chars()).collect() }
+    shortened(&print_term(terms, term, Dialect::SmtLib26).unwrap_or_default(), SHOWN)
 }
 
 #[cfg(test)]

@@ -20,6 +20,7 @@ pub(crate) use good::StillGood;
 pub use meter::{Meter, Spent};
 pub use opposed::Opposed;
 pub(crate) use prescreen::Prescreen;
+pub(crate) use slow::Symptom;
 pub use slow::{Robustness, Slow, SlowSettings, not_quick, refusal};
 pub(crate) use unstable::Unstable;
 

@@ -5,11 +5,12 @@ use std::collections::VecDeque;
 use super::edit::{Draft, Edit, takes_any_number};
 use super::search::{Search, Stop};
 use crate::smt::operator::declarations::named_by_commands;
-use crate::smt::semantics::value::BitVector;
+use crate::smt::smtlib::bit_vector::WIDEST;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::signature::table;
 use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::{Head, LiteralKind, TermId};
+use crate::smt::smtlib::symbol::Symbol;
+use crate::smt::smtlib::term::{Head, LiteralKind, Parts, TermId};
 
 /// How many subterms, beyond its arguments, may stand for a term: the nearest ones.
 const MOST_DESCENDANTS: usize = 6;
@@ -228,8 +229,15 @@ pub fn constants(draft: &mut Draft, sort: Sort) -> Vec<TermId> {
             word.into_iter().chain(nullary(terms, "re.allchar")).collect()
         }
         other => match other.width() {
-            // A wider one is not written out: that would take more than what it stands for.
-            Some(width) if width <= BitVector::WIDEST => {
+            // The parser keeps such a literal as text too: its digits would take more room than what it stands for.
+            Some(width) if width > WIDEST => {
+                let literal = |value| {
+                    let head = Head::Verbatim(Symbol::new(&format!("(_ bv{value} {width})")));
+                    terms.intern(Parts { head, sort, arguments: &[], words: &[], binders: &[] })
+                };
+                [0, 1].map(literal).to_vec()
+            }
+            Some(width) => {
                 // Four bits are one hexadecimal digit, which is shorter.
                 let (kind, length) = match width % 4 {
                     0 => (LiteralKind::Hexadecimal, width / 4),
@@ -243,7 +251,7 @@ pub fn constants(draft: &mut Draft, sort: Sort) -> Vec<TermId> {
                 };
                 ['0', '1'].map(|last| terms.literal(kind, sort, &digits(last))).to_vec()
             }
-            _ => Vec::new(),
+            None => Vec::new(),
         },
     }
 }

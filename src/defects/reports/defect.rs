@@ -53,7 +53,7 @@ pub(crate) struct DefectReport {
     /// The script before its reduction.
     #[serde(skip)]
     pub(crate) as_found: Instance,
-    /// The logic that the script's sorts call for.
+    /// The script's logic, if that is certain.
     #[serde(skip)]
     pub(crate) logic: Option<&'static str>,
     /// The members' entries in the store.

@@ -3,15 +3,24 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
+use crate::defects::oracle::all_commands::computes;
 use crate::defects::oracle::candidate::Failing;
 use crate::defects::oracle::evidence::{Inputs, Instance};
 use crate::defects::oracle::model::Model;
 use crate::defects::oracle::performance::{Confirmed, Step};
 use crate::defects::oracle::verification::Verification;
+use crate::smt::smtlib::script::Command;
+use crate::smt::smtlib::symbol::Symbol;
 use crate::support::markdown::{cell, fenced, plain};
 
-/// One line that says which solver fails how, and which does not.
-pub(crate) fn title(confirmed: &Confirmed) -> String {
+/// Whether the target is stuck in the last command of `instance`, and that is no query. It may well answer the queries.
+pub(super) fn is_stuck_after_queries(confirmed: &Confirmed, instance: &str) -> bool {
+    let last = instance.lines().next_back().unwrap_or_default();
+    confirmed.kind() == "no-answer" && computes(&Command::Other(Symbol::new(last)))
+}
+
+/// One line that says which solver fails how on `instance`, and which does not.
+pub(crate) fn title(confirmed: &Confirmed, instance: &str) -> String {
     let Confirmed { target, reference, answer, settings, runs, .. } = confirmed;
     let what = match confirmed.failing {
         _ if let Some(gigabytes) = confirmed.gigabytes() => format!("{target} takes {gigabytes:.1} GB of memory"),
@@ -19,7 +28,9 @@ pub(crate) fn title(confirmed: &Confirmed) -> String {
             format!("{target} needs {} of CPU time", seconds(time))
         }
         Failing::Slow => {
-            format!("{target} gives no answer in {} s of CPU time", settings.confirm_limit.as_secs_f64())
+            let is_late = is_stuck_after_queries(confirmed, instance);
+            let fails = if is_late { "does not finish the last command" } else { "gives no answer" };
+            format!("{target} {fails} in {} s of CPU time", settings.confirm_limit.as_secs_f64())
         }
         Failing::GivesUp => format!("{target} gives up"),
     };
@@ -29,7 +40,7 @@ pub(crate) fn title(confirmed: &Confirmed) -> String {
 
 /// The sections from the title to the random seeds. `cause` stands between the script and the runs.
 pub(crate) fn markdown(confirmed: &Confirmed, inputs: &Inputs, cause: Option<&str>) -> String {
-    let mut out = format!("# {}\n\n", plain(&title(confirmed)));
+    let mut out = format!("# {}\n\n", plain(&title(confirmed, &inputs.for_target.text)));
     // A string cannot fail to be written to.
     let _ = Sections { confirmed, inputs }.write(&mut out, cause);
     out

@@ -8,14 +8,12 @@ mod tracker;
 
 use std::fmt::Write;
 
+use super::evidence::is_stuck_after_queries;
 use crate::defects::matrix::{Cell, Matrix};
-use crate::defects::oracle::all_commands::computes;
 use crate::defects::oracle::candidate::Failing;
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::{Confirmed, RunRow, Step};
 use crate::defects::oracle::verification::Verification;
-use crate::smt::smtlib::script::Command;
-use crate::smt::smtlib::symbol::Symbol;
 use crate::support::markdown::{code, fenced, plain};
 
 /// Instances of more bytes than this are to be attached.
@@ -50,12 +48,15 @@ impl Issue<'_> {
     fn description(&self) -> String {
         let Confirmed { target, reference, answer, failing, profile, settings, .. } = self.confirmed;
         let (all, limit) = (profile.seeds, self.confirmed.seed_limit_seconds());
+        let is_late = is_stuck_after_queries(self.confirmed, self.instance);
+        let [gives, give] =
+            if is_late { ["does not finish", "do not finish"] } else { ["gives no answer", "give no answer"] };
         let seeds = match (profile.slow, profile.gave_up) {
             _ if all == 0 => String::new(),
-            (slow, 0) => format!("; with {slow} of {all} random seeds it gives no answer in {limit} s"),
+            (slow, 0) => format!("; with {slow} of {all} random seeds it {gives} in {limit} s"),
             (0, gave_up) => format!("; with {gave_up} of {all} random seeds it gives up"),
             (slow, gave_up) => {
-                format!("; of {all} random seeds, {slow} give no answer in {limit} s and {gave_up} give up")
+                format!("; of {all} random seeds, {slow} {give} in {limit} s and {gave_up} give up")
             }
         };
         let mut text = format!(
@@ -63,8 +64,7 @@ impl Issue<'_> {
             match failing {
                 _ if let Some(gigabytes) = self.confirmed.gigabytes() =>
                     format!("takes {gigabytes:.1} GB of memory or more"),
-                // It may well have answered the queries before that.
-                Failing::Slow if self.ends_beside_queries() => format!(
+                Failing::Slow if is_late => format!(
                     "does not finish the last command within {} s of CPU time",
                     settings.confirm_limit.as_secs_f64()
                 ),
@@ -90,11 +90,6 @@ impl Issue<'_> {
         };
         let _ = write!(text, " {reference} answers `{}`{why}.", answer.name());
         plain(&text)
-    }
-
-    fn ends_beside_queries(&self) -> bool {
-        let last = self.instance.lines().next_back().unwrap_or_default();
-        self.confirmed.answered_after().is_none() && computes(&Command::Other(Symbol::new(last)))
     }
 
     fn input(&self) -> String {
@@ -128,7 +123,7 @@ impl Issue<'_> {
         let memory = self.confirmed.gigabytes().and(runs.first()).filter(|row| row.timed.peak_memory_bytes > 0);
         let memory = memory.map(|row| format!(" and {} MB", row.timed.peak_memory_bytes.div_ceil(1_000_000)));
         let (seconds, memory) = (took.fold(0.0, f64::max), memory.unwrap_or_default());
-        format!("`{}`, for which {reference} takes {seconds:.3} s{memory} by default", answer.name())
+        format!("`{}`, for which {reference} takes {seconds:.3} s{memory}", answer.name())
     }
 
     /// What it was reduced from, and what other versions make of it.
@@ -256,10 +251,19 @@ mod tests {
     }
 
     #[test]
+    fn a_target_that_is_stuck_after_its_query_is_not_said_to_give_no_answer() {
+        let title = |instance| super::super::evidence::title(&confirmed("z3@5.4.1"), instance);
+        assert!(
+            title("(check-sat)\n(get-value (a))\n").starts_with("z3@5.4.1 does not finish the last command in 5 s")
+        );
+        assert!(title("(check-sat)\n").starts_with("z3@5.4.1 gives no answer in 5 s"));
+    }
+
+    #[test]
     fn what_was_not_measured_is_not_claimed() {
         let silent = issue("z3@5.4.1", "z3", None);
         assert!(silent.contains("Is this a regression? I don't know"), "{silent}");
-        assert!(silent.contains("no older version was tried"), "{silent}");
+        assert!(silent.contains("no older version of z3 was tried"), "{silent}");
         // Of other solvers, of newer versions and of the same with options nothing follows.
         let others =
             matrix(&[("cvc5@1.0.3", Some(0.1)), ("z3@6.0", Some(0.1)), ("z3@4.8.5 smt.arith.solver=2", Some(0.1))]);

@@ -6,6 +6,7 @@ use super::signature::Signature;
 use crate::defects::explain::Location;
 use crate::defects::known::{self, Pattern};
 use crate::defects::oracle::performance::RunRow;
+use crate::defects::reduce::property::Symptom;
 use crate::defects::reduce::size::Size;
 use crate::defects::reports::Culprit;
 use crate::defects::reports::candidate::SearchResult;
@@ -73,8 +74,12 @@ impl Entry {
         self.reduced.is_some() || (self.found.is_known && self.narrowed.is_some())
     }
 
-    pub(super) fn gives_up(&self) -> bool {
-        self.signature().is_some_and(|signature| signature.gives_up)
+    pub(super) fn symptom(&self) -> Symptom {
+        match self.signature() {
+            Some(signature) if signature.takes_memory => Symptom::Memory,
+            Some(signature) if signature.gives_up => Symptom::GivesUp,
+            _ => Symptom::Time,
+        }
     }
 
     /// Whether no step has touched it.

@@ -10,7 +10,7 @@ use crate::defects::known::Pattern;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::performance::{Confirmed, Reason, RunRow, Verdict};
-use crate::defects::reduce::property::Meter;
+use crate::defects::reduce::property::{Meter, Symptom};
 use crate::defects::reports::Evidence;
 use crate::defects::reports::expenses::Purpose;
 use crate::smt::smtlib::canonical::canonical_hash;
@@ -123,10 +123,8 @@ pub(crate) struct Work<'a> {
     pub(crate) facts: Vec<Fact>,
     pub(super) parts: Vec<Script>,
     pub(super) most_seconds: f64,
-    /// Whether the candidate is an `unknown`, and not a timeout. It must stay what it is.
-    pub(super) gives_up: bool,
-    /// The same for a candidate that takes much memory.
-    pub(super) takes_memory: bool,
+    /// How the target fails on the candidate. That must stay what it is.
+    pub(super) symptom: Symptom,
     /// CPU time within which the reference must answer, if that is more than a tenth of the limit.
     pub(super) reference_limit: Option<Duration>,
     /// Is told how many runs of a confirmation have ended.
@@ -142,8 +140,7 @@ impl<'a> Work<'a> {
             facts: Vec::new(),
             parts: Vec::new(),
             most_seconds,
-            gives_up: false,
-            takes_memory: false,
+            symptom: Symptom::Time,
             reference_limit: None,
             on_runs: &|_| {},
         }
@@ -154,8 +151,7 @@ impl<'a> Work<'a> {
     }
 
     pub(super) fn run(&mut self, step: Step, entry: &Entry, examiner: &dyn Examine) -> Result<(), Error> {
-        self.gives_up = entry.gives_up();
-        self.takes_memory = entry.signature().is_some_and(|signature| signature.takes_memory);
+        self.symptom = entry.symptom();
         let fact = match step.purpose() {
             Purpose::Attribution => return examiner.narrow(entry, self),
             Purpose::Reductions => return examiner.reduce(entry, self),
@@ -177,7 +173,7 @@ impl<'a> Work<'a> {
     }
 
     /// A reduction can end just above its limit, or at an answer that nobody verifies.
-    /// Then a wider copy is tried, and then the script before the reduction.
+    /// Then a wider copy is tried, and then the script before the reduction. The whole candidate may be slow for another cause.
     fn confirm(&mut self, entry: &Entry, examiner: &dyn Examine) -> Result<Judgement, OracleError> {
         let widened = entry.reduced.as_ref().and_then(|reduced| reduced.widened.as_ref());
         let script = widened.map_or(entry.script(), |widened| &widened.0);

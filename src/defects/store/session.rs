@@ -31,7 +31,7 @@ use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::{ConfirmSettings, Confirmed, Verdict};
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
 use crate::defects::oracle::references::{Reference, References, as_read};
-use crate::defects::reduce::property::Slow;
+use crate::defects::reduce::property::{Slow, Symptom};
 use crate::defects::reports::Conditions;
 use crate::defects::reports::Evidence;
 use crate::smt::smtlib::fragment::Fragment;
@@ -189,7 +189,7 @@ impl Session {
     /// The property of being slow, with quick checks that are as short as this target allows.
     fn slow<'a>(&self, cores: &'a Cores<'_>, work: &Work<'_>) -> Result<Slow<'a>, OracleError> {
         let slow = careful(cores, work);
-        if work.gives_up || work.takes_memory {
+        if work.symptom != Symptom::Time {
             return Ok(slow);
         }
         if self.quick.get().is_none() {
@@ -210,7 +210,7 @@ impl Session {
 
 /// The property of failing as the candidate does, with the usual quick checks.
 fn careful<'a>(cores: &'a Cores<'_>, work: &Work<'_>) -> Slow<'a> {
-    let mut slow = cores.slow().giving_up(work.gives_up).taking_memory(work.takes_memory);
+    let mut slow = cores.slow().showing(work.symptom);
     slow.settings.reference_limit = work.reference_limit.unwrap_or(slow.settings.reference_limit);
     slow
 }
@@ -239,7 +239,7 @@ impl Examine for Session {
         let (mut fact, mut parts) = self.narrowed(entry, work)?;
         fact = self.narrowed_by_memory(entry, Some(&fact), work)?.unwrap_or(fact);
         if matches!(fact, Fact::Dismissed(Dismissal::Unfit(_))) && self.has_versions() {
-            work.gives_up = true;
+            work.symptom = Symptom::GivesUp;
             if let narrowed @ (Fact::Narrowed(_), _) = self.narrowed(entry, work)? {
                 (fact, parts) = narrowed;
             }
@@ -326,8 +326,7 @@ impl Examine for Session {
         Ok(Some(match step {
             // Patterns are tested by the time of fresh scripts without quantifiers and commands.
             Step::Generalise
-                if work.gives_up
-                    || work.takes_memory
+                if work.symptom != Symptom::Time
                     || entry
                         .signature()
                         .is_some_and(|it| !it.needs.is_empty() || it.regression && it.has_few_operators()) =>
@@ -358,7 +357,7 @@ impl Examine for Session {
                 if let Some(signature) = entry.signature().filter(|it| !it.missing_rewrites.is_empty()) {
                     location.rewrites = self.examples(entry.reported(), &signature.missing_rewrites, work)?;
                 }
-                if work.gives_up {
+                if work.symptom == Symptom::GivesUp {
                     location.forget_stacks();
                 }
                 Fact::Located(Box::new(location))

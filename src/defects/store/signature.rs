@@ -115,6 +115,15 @@ pub(super) fn applications(script: &Script) -> impl Iterator<Item = (TermId, &'s
     script.terms.subterms(roots).filter_map(|term| Some((term, operator_of(&script.terms, term)?)))
 }
 
+/// The operator of a script that [`operator_of`] calls `name`: that itself if the script has it, or else the first.
+fn spelling<'a>(name: &'a str, script: &Script) -> &'a str {
+    let own = |(term, common)| match script.terms.head(term) {
+        Head::Operator(operator) if common == name => Some(operator.name()),
+        _ => None,
+    };
+    applications(script).filter_map(own).min_by_key(|it| *it != name).unwrap_or(name)
+}
+
 impl Signature {
     /// That of a script which needs all its operators.
     pub(crate) fn of(script: &Script) -> Self {
@@ -138,13 +147,17 @@ impl Signature {
         Signature { operators, ..self.clone() }
     }
 
-    /// This key in words. A missing rewrite is named by the outer term, so they add an open range that the witness needs.
-    pub(super) fn summary(&self, witness: Option<&Signature>) -> String {
+    /// This key in words, with each operator as the witness's `script` spells it. A missing rewrite is named by the outer term,
+    /// so they add an open range that the witness needs.
+    pub(super) fn summary(&self, witness: Option<&Signature>, script: &Script) -> String {
+        let spelled = |names: &Operators| names.iter().map(|name| spelling(name, script).to_owned()).collect();
+        let (operators, missing_rewrites) = (spelled(&self.operators), spelled(&self.missing_rewrites));
+        let words = Signature { operators, missing_rewrites, ..self.clone() };
         let is_open = |it: &Signature| it.operators.contains(OPEN_RANGE);
         if witness.is_some_and(is_open) && !is_open(self) {
-            return format!("{self}, on {}", listed(&Operators::from([OPEN_RANGE.to_owned()])));
+            return format!("{words}, on {}", listed(&Operators::from([OPEN_RANGE.to_owned()])));
         }
-        self.to_string()
+        words.to_string()
     }
 
     /// Whether a solver meets this operator in a script of this signature, or in the definitions of its operators.
@@ -261,6 +274,7 @@ impl fmt::Display for Signature {
 fn theory_in_words(theory: &str) -> String {
     match theory {
         "incremental" => "incremental solving".to_owned(),
+        "unchecked" => "an assertion that mulstringfuzz cannot sort-check".to_owned(),
         "functions" => "Boolean terms or uninterpreted functions".to_owned(),
         _ => theory.replace('-', " "),
     }
@@ -272,6 +286,10 @@ impl Signature {
             () if self.known_limit => f.write_str("wide multiplication or division (a known limit)"),
             () if !self.missing_rewrites.is_empty() => {
                 write!(f, "a missing rewrite of {}", listed(&self.missing_rewrites))
+            }
+            // Its operators may be such as `sin`.
+            () if self.theory == "linear-arithmetic" && !self.operators.is_empty() => {
+                write!(f, "arithmetic with {}", listed(&self.operators))
             }
             () if self.has_few_operators() => {
                 let operators = if self.operators.is_empty() {

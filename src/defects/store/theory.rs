@@ -6,7 +6,7 @@ use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{Head, TermId, Terms};
 
-/// The names are those of `--generator`. The first that applies counts.
+/// The names are those of `--generator`, and `unchecked` if an assertion is only text to us. The first that applies counts.
 pub(super) fn theory_of(script: &Script) -> &'static str {
     let script = script.compacted();
     let (terms, mut found) = (&script.terms, BTreeSet::new());
@@ -26,6 +26,10 @@ pub(super) fn theory_of(script: &Script) -> &'static str {
             (_, "Int" | "Real") => (10, "linear-arithmetic"),
             _ => (11, "functions"),
         });
+    }
+    let is_unchecked = |term| matches!(terms.head(term), Head::Verbatim(_)) && terms.sort(term) == Sort::UNKNOWN;
+    if script.assertions().any(is_unchecked) {
+        return "unchecked";
     }
     let needs_history = script.queries().count() > 1;
     if needs_history { "incremental" } else { found.first().map_or("functions", |(_, name)| name) }

@@ -1,7 +1,7 @@
 //! Bit-vector literals: `(_ bvN width)` ⇄ binary digits.
 
 /// The widest `(_ bvN width)`, and the most digits of N, that become a binary literal.
-pub(super) const WIDEST: u32 = 4096;
+pub(crate) const WIDEST: u32 = 4096;
 /// Binary literals are printed as binary digits up to this width.
 const WIDE: usize = 32;
 /// Values of so many bits are small.

@@ -33,7 +33,8 @@ use super::term::{TermId, Terms};
 pub use decode::decode;
 pub use detect::detect;
 pub use error::ParseError;
-pub(crate) use unchecked::parse_keeping;
+#[doc(hidden)]
+pub use unchecked::parse_keeping;
 
 use error::{Fault, Parsed};
 use scope::{Mark, NameId, Scope};
@@ -103,6 +104,8 @@ struct Parser<'a> {
     global_declarations: bool,
     /// The logic is a higher-order one, in which functions take fewer arguments than they have parameters.
     higher_order: bool,
+    /// The logic has reals but no integers, and the sort `Int` was not named since. A numeral is then a real.
+    has_only_reals: bool,
     /// The script declares sorts, which may have the names of built-in ones.
     has_sorts: bool,
     /// Terms that are open, outermost first.
@@ -145,6 +148,7 @@ impl<'a> Parser<'a> {
             levels: Vec::new(),
             global_declarations: false,
             higher_order: false,
+            has_only_reals: false,
             has_sorts: false,
             frames: Vec::with_capacity(16),
             values: Vec::with_capacity(16),

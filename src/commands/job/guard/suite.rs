@@ -14,7 +14,7 @@ use crate::commands::job::users_script::Reader;
 use crate::defects::guard::suite::{self, Files};
 use crate::defects::guard::test::Test;
 use crate::defects::hunt::outcome::names::FINDINGS;
-use crate::defects::oracle::all_commands::computes;
+use crate::defects::oracle::all_commands::asks_anything;
 use crate::defects::store::views::CLUSTERS;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
@@ -75,7 +75,7 @@ impl Files for UsersFiles<'_> {
 
     fn script(&self, file: &Path, text: &str) -> anyhow::Result<Script> {
         let script = self.0.whole(file, text)?;
-        if script.commands.iter().any(computes) { Ok(script) } else { with_query(file, script) }
+        if asks_anything(&script) { Ok(script) } else { with_query(file, script) }
     }
 
     fn scripts_in(&self, folder: &Path) -> anyhow::Result<Vec<PathBuf>> {

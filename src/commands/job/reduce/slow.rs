@@ -11,7 +11,7 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::REFERENCE_SHARE;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::reduce::Ended;
-use crate::defects::reduce::property::{Robustness, Slow, SlowSettings, not_quick, refusal};
+use crate::defects::reduce::property::{Robustness, Slow, SlowSettings, Symptom, not_quick, refusal};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::answer::Answer;
@@ -70,7 +70,8 @@ impl Workshop<'_> {
             Robustness { seeds, at_least: wanted.min(of_input) }
         });
         let is_memory = self.later == Some(Later::Memory);
-        let property = Slow::new(target, reference, settings, self.meter).taking_memory(is_memory);
+        let symptom = if is_memory { Symptom::Memory } else { Symptom::Time };
+        let property = Slow::new(target, reference, settings, self.meter).showing(symptom);
         let dialect = args.dialect.unwrap_or(target.dialect());
         let Some(reduction) = self.reduce(&property, dialect)? else {
             bail!("{}{}", property.lack(self.script, self.interrupt)?, self.fault());

@@ -136,7 +136,7 @@ impl<'a> Commits<'a> {
     }
 
     fn key(&self, test: &Test) -> String {
-        let Test { script, expected, limit, checks_model, .. } = test;
+        let Test { script, expected, limit, checks_model, checks_memory, .. } = test;
         let script = test.whole.as_ref().unwrap_or(script);
         hash(&format!(
             "{:?}",
@@ -145,6 +145,7 @@ impl<'a> Commits<'a> {
                 expected,
                 limit,
                 checks_model,
+                checks_memory,
                 &self.options
             )
         ))

@@ -78,6 +78,18 @@ impl SlowSettings {
     }
 }
 
+/// How the target must fail.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(crate) enum Symptom {
+    /// It uses up the limit.
+    #[default]
+    Time,
+    /// It says `unknown` within the limit.
+    GivesUp,
+    /// It takes much more memory than the reference.
+    Memory,
+}
+
 /// The property `slow`.
 #[derive(Debug)]
 pub struct Slow<'a> {
@@ -96,10 +108,7 @@ pub struct Slow<'a> {
     /// Whether a new process was slow for the whole limit on any script.
     has_held: AtomicBool,
     shortest_look: Duration,
-    /// Whether the target must say `unknown` within the limit, instead of using it up.
-    gives_up: bool,
-    /// Whether the target must take much memory instead.
-    takes_memory: bool,
+    symptom: Symptom,
     /// With short looks: the reference's limit in them, fitted to its run on the first script that is slow.
     reference_look: OnceLock<Duration>,
 }
@@ -117,8 +126,7 @@ impl<'a> Slow<'a> {
             unsettled_looks: AtomicU32::new(0),
             has_held: false.into(),
             shortest_look: SHORTEST_LOOK,
-            gives_up: false,
-            takes_memory: false,
+            symptom: Symptom::Time,
             reference_look: OnceLock::new(),
         }
     }
@@ -129,24 +137,17 @@ impl<'a> Slow<'a> {
         Slow { share, shortest_look, ..self }
     }
 
-    pub(crate) fn giving_up(self, gives_up: bool) -> Self {
-        Slow { gives_up, ..self }
+    /// Memory may be taken late, so looks for it have the whole limit.
+    pub(crate) fn showing(self, symptom: Symptom) -> Self {
+        let shortest_look = if symptom == Symptom::Memory { self.settings.limit } else { self.shortest_look };
+        Slow { shortest_look, symptom, ..self }
     }
 
-    /// Memory may be taken late, so looks then have the whole limit.
-    pub(crate) fn taking_memory(self, takes_memory: bool) -> Self {
-        Slow {
-            takes_memory,
-            shortest_look: if takes_memory { self.settings.limit } else { self.shortest_look },
-            ..self
-        }
-    }
-
-    pub(crate) fn fails(&self, target: &Timed, reference: &Timed, limit: Duration) -> bool {
-        match () {
-            () if self.takes_memory => takes_much_memory(target, reference),
-            () if self.gives_up => matches!(target.answer, Answer::Unknown(_)),
-            () => ran_out(target, limit),
+    fn fails(&self, target: &Timed, reference: &Timed, limit: Duration) -> bool {
+        match self.symptom {
+            Symptom::Time => ran_out(target, limit),
+            Symptom::GivesUp => matches!(target.answer, Answer::Unknown(_)),
+            Symptom::Memory => takes_much_memory(target, reference),
         }
     }
 

@@ -26,7 +26,9 @@ impl List {
         let reportable = self.defects.iter().filter(|defect| !defect.cause.known_limit);
         let mut texts: Vec<_> = reportable.filter_map(|defect| Some((defect, self.text(defect)?))).collect();
         texts.sort_by_key(|(_, text)| !text.is_regression);
-        let (target, defects) = (plain(&self.conditions.target), counted(texts.len(), "performance defect"));
+        let is_slowness = texts.iter().all(|(defect, _)| defect.kind != Some("gives-up"));
+        let defects = counted(texts.len(), if is_slowness { "performance defect" } else { "defect" });
+        let target = plain(&self.conditions.target);
         let origin = if texts.iter().all(|(defect, _)| defect.is_fuzzed) { " found by fuzzing" } else { "" };
         let mut table = format!(
             "{target}: {defects}{origin}\n\n| defect | regression | cause | stuck in |\n| --- | --- | --- | --- |\n"
@@ -50,7 +52,7 @@ impl List {
         let issue = Issue {
             title: &defect.title,
             instance: &defect.instance,
-            found_bytes: defect.members.first().map(|member| member.found.bytes),
+            found_bytes: Some(defect.as_found.text.len()),
             is_reduced: defect.members.first().is_some_and(|member| member.reduced.is_some() && !member.unfinished),
             is_fuzzed: defect.is_fuzzed,
             confirmed: defect.confirmed.as_ref()?,

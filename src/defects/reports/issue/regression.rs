@@ -14,6 +14,8 @@ use crate::support::markdown::plain;
 pub(crate) struct History {
     older: Vec<(Version, Verdict, Option<f64>)>,
     target: String,
+    /// The solver without its version and options.
+    name: String,
     /// The target's version, if its name has one.
     newest: Option<Version>,
     comparison: Option<Comparison>,
@@ -42,6 +44,7 @@ impl Issue<'_> {
         History {
             older,
             comparison: comparison.cloned(),
+            name: target.as_ref().filter(|it| !it.is_path()).map_or_else(|| "it".to_owned(), |it| it.name.clone()),
             newest: target.as_ref().and_then(|it| it.version.clone()),
             target: if target.is_some_and(|it| it.is_path()) { "this build".to_owned() } else { self.version() },
         }
@@ -75,7 +78,8 @@ impl fmt::Display for History {
         let Some(last_good) = self.last_good() else {
             return match self.older.iter().map(|(version, ..)| version.as_str()).collect::<Vec<_>>().join(", ").as_str()
             {
-                "" => f.write_str("I don't know: no older version was tried."),
+                // CVC4 is no version of cvc5 here, although people call it so.
+                "" => write!(f, "I don't know: no older version of {} was tried.", plain(&self.name)),
                 asked => write!(f, "I don't know: none of {asked} answers."),
             };
         };

@@ -24,11 +24,11 @@ impl Issue<'_> {
         writeln!(out, "{}\n\n**Describe the bug**\n{}\n", self.title(), self.description())?;
         writeln!(out, "{}\n\n{}\n", self.input(), self.measurements())?;
         writeln!(out, "Expected: {}\n\n{history}\n\n{}\n", self.expected(), self.context())?;
-        let not = if self.command().contains(SAFE_MODE) { "" } else { "not " };
+        // Only a fuzzer's report must say that, and older versions have no safe mode.
         if self.is_fuzzed {
-            write!(out, "A fuzzer found this ([guidelines]({FUZZING_CVC5})). ")?;
+            let not = if self.command().contains(SAFE_MODE) { "" } else { "not " };
+            writeln!(out, "A fuzzer found this ([guidelines]({FUZZING_CVC5})). It was {not}confirmed in safe mode.\n")?;
         }
-        writeln!(out, "It was {not}confirmed in safe mode.\n")?;
         writeln!(out, "**Command line arguments**: {}", self.command())?;
         writeln!(out, "**cvc5 version/commit**: {}", self.version())?;
         writeln!(out, "**Operating system**: {}\n", self.machine.system)?;
@@ -74,7 +74,7 @@ mod tests {
         - Version: 5.4.1
         - System: A, 2 cores, Debian 12
 
-        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s by default
+        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s
 
         Is this a regression? Perhaps, by single runs. Last working version: 4.8.5 (0.20 s); 4.12.2 is the next version tried that fails.
 
@@ -98,9 +98,9 @@ mod tests {
         - Memory: 81 MB at most
         - Command: `cv instance.smt2`
 
-        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s by default
+        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s
 
-        Is this a regression? I don't know: no older version was tried.
+        Is this a regression? I don't know: no older version of cvc5 was tried.
 
         Reduced from 443 bytes.
 
@@ -132,9 +132,9 @@ mod tests {
         - Version: 3.2.4
         - System: A, 2 cores, Debian 12
 
-        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s by default
+        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s
 
-        Is this a regression? I don't know: no older version was tried.
+        Is this a regression? I don't know: no older version of boolector was tried.
 
         Reduced from 443 bytes.
         ");

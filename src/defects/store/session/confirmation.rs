@@ -6,7 +6,7 @@ use super::Session;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::REFERENCE_SHARE;
 use crate::defects::oracle::comparison::Comparison;
-use crate::defects::oracle::performance::{Confirmation, Confirmed, RunRow, Shorter, Step, Verdict};
+use crate::defects::oracle::performance::{Confirmation, Confirmed, PerScript, RunRow, Step, Verdict};
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::store::entry::Entry;
 use crate::defects::store::examine::{Runs, Work};
@@ -40,7 +40,7 @@ impl Session {
             let known: Vec<RunRow> = runs.known.iter().filter(is_of_mode).cloned().collect();
             Confirmation { target, reference, verifiers: &verifiers, settings, pool: &self.pool }.confirm_with(
                 script,
-                Shorter { seeds: seed_limit, reference: self.longest_reference() },
+                PerScript { seeds: seed_limit, reference: self.longest_reference(), is_users: self.has_users_scripts },
                 &known,
                 runs.on_run,
                 interrupt,
@@ -71,8 +71,8 @@ impl Session {
         let question = Question { script: entry.script(), seed: None, limit, check_model: false };
         let timed = self.references.ask(&question, work.interrupt)?.timed;
         work.meter.add(&timed, false);
-        work.reference_limit =
-            Some(Duration::from_secs_f64(1.5 * timed.cpu_seconds).min(limit)).filter(|it| *it > tenth);
+        let needed = if timed.answer.is_solved() { Duration::from_secs_f64(1.5 * timed.cpu_seconds) } else { limit };
+        work.reference_limit = Some(needed.min(limit)).filter(|it| *it > tenth);
         Ok(())
     }
 

@@ -6,7 +6,7 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::stuck_query;
-use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow};
+use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow, Symptom};
 use crate::defects::store::entry::Entry;
 use crate::defects::store::event::{Dismissal, Fact, Form, Stored};
 use crate::defects::store::examine::Work;
@@ -78,12 +78,13 @@ impl Session {
         fact: Option<&Fact>,
         work: &mut Work<'_>,
     ) -> Result<Option<Fact>, OracleError> {
-        if !self.has_users_scripts || work.takes_memory || !matches!(fact, Some(Fact::Dismissed(Dismissal::Unfit(_)))) {
+        let is_unfit = matches!(fact, Some(Fact::Dismissed(Dismissal::Unfit(_))));
+        if !self.has_users_scripts || work.symptom == Symptom::Memory || !is_unfit {
             return Ok(None);
         }
-        work.takes_memory = true;
+        let before = std::mem::replace(&mut work.symptom, Symptom::Memory);
         let (narrowed, _) = self.narrowed(entry, work)?;
-        work.takes_memory = false;
+        work.symptom = before;
         Ok(matches!(narrowed, Fact::Narrowed(_)).then_some(narrowed))
     }
 
@@ -177,8 +178,8 @@ impl Session {
             across_releases: regression && self.target.version() != self.references.version(),
             onset: None,
             theory,
-            gives_up: work.gives_up,
-            takes_memory: work.takes_memory,
+            gives_up: work.symptom == Symptom::GivesUp,
+            takes_memory: work.symptom == Symptom::Memory,
             known_limit: known_limit && !regression,
         })
     }

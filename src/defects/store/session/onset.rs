@@ -3,6 +3,7 @@
 use super::Session;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
+use crate::defects::reduce::property::Symptom;
 use crate::defects::reports::Onset;
 use crate::defects::store::examine::Work;
 use crate::smt::smtlib::script::Script;
@@ -26,7 +27,9 @@ impl Session {
             // A refusal tells nothing, and neither does an `unknown` on a slow script.
             if timed.answer.is_solved() {
                 answering.push(version);
-            } else if ran_out(&timed, question.limit) || (work.gives_up && !timed.answer.is_refusal()) {
+            } else if ran_out(&timed, question.limit)
+                || (work.symptom == Symptom::GivesUp && !timed.answer.is_refusal())
+            {
                 failing.push(version);
             }
         }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::defects::explain::Location;
-use crate::defects::explain::variants::logic_name;
+use crate::defects::explain::variants::certain_logic;
 use crate::defects::matrix::Matrix;
 use crate::defects::matrix::releases::Release;
 use crate::defects::oracle::caveats::Caveat;
@@ -104,7 +104,7 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
     let key = cause.key.clone().unwrap_or_default();
     let is_reported_as_reduced = best.reported().compacted() == best.script().compacted();
     let cause_report = CauseReport {
-        summary: key.summary(best.signature()),
+        summary: key.summary(best.signature(), best.reported()),
         operators: key.operators,
         needs: key.needs,
         caveats: Caveat::all_of(best.reported()).iter().map(Caveat::to_string).collect(),
@@ -120,16 +120,18 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
         location: best.location.as_deref().cloned(),
     };
     let state = if best.is_confirmed() { "is" } else { "may be" };
+    let instance = setting.text(best.reported());
     DefectReport {
         number: cause.number.unwrap_or(0) as usize,
-        title: evidence.map_or_else(|| format!("{} {state} slow", setting.conditions.target), title),
+        title: evidence
+            .map_or_else(|| format!("{} {state} slow", setting.conditions.target), |it| title(it, &instance)),
         severity: Severity::of(
             evidence,
             other_versions,
             Size::of(best.reported(), setting.dialect).complexity,
             ids.len(),
         ),
-        instance: setting.text(best.reported()),
+        instance,
         members: ids.iter().map(|&id| member(store, &store.entries[id])).collect(),
         pattern,
         cause: cause_report,
@@ -152,7 +154,7 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
         growth,
         evidence: judged.filter(|_| best.is_confirmed()).map(|judged| judged.report.clone()),
         as_found: Instance { dialect: setting.dialect.name().to_owned(), text: best.found.text.clone() },
-        logic: logic_name(best.reported()),
+        logic: certain_logic(best.reported()),
         ids,
     }
 }

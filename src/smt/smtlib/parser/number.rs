@@ -4,7 +4,19 @@ use super::super::sort::Sort;
 use super::super::term::{Head, LiteralKind, TermId};
 use super::Parser;
 
+/// Whether a logic has real arithmetic, and no theory with integers.
+pub(super) fn is_of_reals(logic: &str) -> bool {
+    let theories = ["QF_", "A", "UF"].iter().fold(logic, |rest, part| rest.strip_prefix(part).unwrap_or(rest));
+    ["LRA", "NRA", "NRAT", "RDL"].contains(&theories)
+}
+
 impl Parser<'_> {
+    /// A numeral as a term. A logic of reals has no `to_real`, so there it is a real from the start.
+    pub(super) fn numeral(&mut self, digits: &str) -> TermId {
+        let number = self.number(digits, LiteralKind::Numeral);
+        if self.has_only_reals { self.real(number) } else { number }
+    }
+
     /// A numeral or decimal from its digits. Leading zeros are dropped, so that equal numbers are equal terms.
     pub(super) fn number(&mut self, text: &str, kind: LiteralKind) -> TermId {
         let whole = text.find('.').unwrap_or(text.len());
@@ -41,8 +53,8 @@ impl Parser<'_> {
         if !is_natural(whole) || !is_natural(fraction) {
             return None;
         }
-        let kind = if digits.contains('.') { LiteralKind::Decimal } else { LiteralKind::Numeral };
-        let number = self.number(digits, kind);
+        let number =
+            if digits.contains('.') { self.number(digits, LiteralKind::Decimal) } else { self.numeral(digits) };
         self.terms.applied("-", &[number])
     }
 

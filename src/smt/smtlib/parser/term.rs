@@ -208,7 +208,7 @@ impl Parser<'_> {
                 self.constant(name, token)
             }
             TokenKind::String => self.string(token),
-            TokenKind::Numeral => Ok(self.number(self.text(token), LiteralKind::Numeral)),
+            TokenKind::Numeral => Ok(self.numeral(self.text(token))),
             TokenKind::Decimal if self.text(token).ends_with('.') => {
                 Ok(self.number(&format!("{}0", self.text(token)), LiteralKind::Decimal))
             }

@@ -11,7 +11,8 @@ use crate::smt::smtlib::expression::expression_length;
 ///
 /// # Errors
 /// Text that is no sequence of commands in parentheses.
-pub(crate) fn parse_keeping(
+#[doc(hidden)]
+pub fn parse_keeping(
     text: &str,
     source: &str,
     options: ParseOptions,

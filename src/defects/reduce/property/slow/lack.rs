@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::Slow;
+use super::{Slow, Symptom};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::{REFERENCE_SHARE, is_quick};
 use crate::defects::oracle::prover::Question;
@@ -22,10 +22,10 @@ impl Slow<'_> {
         Ok(match self.lack_within(script, limit, Rigour::Input, interrupt)? {
             Ok(timed) => {
                 let Timed { answer, cpu_seconds, .. } = timed;
-                let target = self.target.name();
+                let (target, reference) = (self.target.name(), self.reference.name());
                 format!(
-                    "{target} is not slow each time: {answer} after {cpu_seconds:.2} s of CPU time, unlike in an \
-                     earlier run"
+                    "the runs do not agree: now {reference} is quick and {target} ends in {answer} after {cpu_seconds:.2} s of \
+                     CPU time, unlike in an earlier run. One of them may be near its limit: try another --limit"
                 )
             }
             Err(lack) => lack,
@@ -65,13 +65,13 @@ impl Slow<'_> {
         if self.fails(&timed, &quick, limit) {
             return Ok(Ok(timed));
         }
-        if self.takes_memory {
+        if self.symptom == Symptom::Memory {
             let [ours, theirs] = [&timed, &quick].map(|run| run.peak_memory_bytes / 1_000_000);
             return Ok(Err(format!(
                 "{target} takes {ours} MB and {reference} {theirs} MB, where it must take 1000 MB and ten times as much"
             )));
         }
-        if timed.answer == Answer::Timeout && !self.gives_up {
+        if timed.answer == Answer::Timeout && self.symptom == Symptom::Time {
             return Ok(Err(format!(
                 "{target} stopped after {:.2} s of CPU time: remove the solver's own time limit, such as the \
                  script's :timeout",
