@@ -102,12 +102,14 @@ impl Stability {
         (counted().filter(|&it| it).count(), counted().count())
     }
 
-    /// The best and the worst run. A run without an answer is worse than any with one.
+    /// The best and the worst run. Runs without an answer are equally bad, and the first that keeps the names is the easiest to read.
     pub(crate) fn extremes(&self) -> Option<[&Run; 2]> {
         let counted = || self.runs.iter().filter(|run| run.answered.is_some());
         let order =
             |one: &&Run, other: &&Run| other.answered.cmp(&one.answered).then(one.seconds.total_cmp(&other.seconds));
-        Some([counted().min_by(order)?, counted().max_by(order)?])
+        let failed = counted().filter(|run| run.answered == Some(false));
+        let worst = failed.min_by_key(|run| run.form.change == Change::Renaming).or_else(|| counted().max_by(order));
+        Some([counted().min_by(order)?, worst?])
     }
 }
 

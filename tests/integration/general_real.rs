@@ -46,7 +46,7 @@ fn a_cause_names_the_command_that_it_needs_and_the_others_are_dropped() {
     let solvers = "--target z3@5.0.0 --reference z3@4.16.0";
     let list = folder.json(&format!("triage a.smt2 {solvers} --limit {limit} --confirm-limit {limit} --out t"));
     assert_eq!(list["defects"][0]["cause"]["needs"], serde_json::json!(["objective"]), "{list}");
-    has(&folder.read("t/clusters/001/report.md"), &["and an objective to fail", "An objective may be unbounded"]);
+    has(&folder.read("t/clusters/001/report.md"), &["and an objective.", "An objective may be unbounded"]);
     let reduced = folder.read("t/clusters/001/reduced.smt2");
     assert!(!["set-option", "push", "assert-soft"].iter().any(|it| reduced.contains(it)), "{reduced}");
     folder.run("regress t --target z3@4.16.0");

@@ -65,6 +65,9 @@ fn an_unstable_query_is_counted_written_and_reduced() {
     has(&folder.read("s/stability.md"), &["| 4 of 4 | 4 of 4 | 4 of 4 |"]);
     let forms = folder.run("matrix s/forms/001-a.quickest.smt2 s/forms/001-a.slowest.smt2 --solver z3@5.5.0");
     has(&forms, &["quickest | unsat", "slowest | unknown"]);
+    let explain = "explain s/forms/001-a.slowest.smt2 --against s/forms/001-a.quickest.smt2 --budget 1ms";
+    let said = folder.run(&format!("{explain} --target z3@5.5.0 --reference z3@5.5.0 --limit 1s"));
+    has(&said, &["gives up instead of looping", "Only the fast script instantiates these"]);
     has(
         &folder.run("reduce a.smt2 --keep unstable --target z3@5.5.0 --strategy ddmin --keep-names --out r.smt2"),
         &["z3@5.5.0 unstable"],
@@ -72,6 +75,11 @@ fn an_unstable_query_is_counted_written_and_reduced() {
     assert!(!folder.read("r.smt2").contains("unused"));
     assert_eq!(folder.json("matrix r.smt2 --solver z3@5.5.0 --perturb 4")["rows"][0]["verdict"], "unstable");
     has(&folder.ends(2, "reduce b.smt2 --keep unstable --target z3@5.5.0"), &["is not unstable enough"]);
+    folder.write("c.smt2", "(assert (> w 1))(check-sat)");
+    has(
+        &folder.ends(2, "reduce c.smt2 --keep unstable --target z3@5.5.0"),
+        &["c.smt2:1:12: found the unknown symbol w"],
+    );
 }
 
 #[test]
@@ -119,7 +127,7 @@ fn a_script_that_takes_a_gigabyte_has_that_property_and_a_small_one_does_not() {
     has(&folder.run(&format!("reduce a.smt2 {reduce}")), &["bvule", "z3@5.5.0 takes 1 GB or more"]);
     folder.run("triage a.smt2 --target z3@5.5.0 --reference cvc5@1.4.2 --limit 30s --no-explain --out t");
     let issue = folder.read("t/issue.md");
-    has(&issue, &["GB of memory or more", "(_ bv0 150000)", "The script needs `bvule`", "Reduced from 87 bytes"]);
+    has(&issue, &["GB of memory or more", "(_ bv0 150000)", "The failure needs `bvule`", "Reduced from 87 bytes"]);
     has(&folder.ends(1, "regress t --target z3@5.5.0"), &["FAIL", " MB "]);
     folder.write("b.smt2", wide.replace("150000", "8"));
     has(&folder.ends(2, &format!("reduce b.smt2 {reduce}")), &["where it must take 1000 MB"]);

@@ -14,6 +14,7 @@ use crate::defects::oracle::all_commands::with_only;
 use crate::defects::oracle::prover::InstalledProver;
 use crate::defects::reduce::property::Meter;
 use crate::report;
+use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::{Cache, find_working, known_profiles};
@@ -107,7 +108,7 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     let target = find_working(&args.target, &profiles, &cache, interrupt)?;
     let reference = InstalledProver::new(find_working(&args.reference, &profiles, &cache, interrupt)?);
     let prover = InstalledProver::new(target.clone());
-    premise::check(args, &script, relative.as_ref(), &prover, &reference, interrupt)?;
+    let run = premise::check(args, &script, relative.as_ref(), &prover, &reference, interrupt)?;
     let named = args.instrumented.as_ref();
     let observed = Observed { cpu: args.observe_limit, soft: args.observe_soft_limit };
     let scaled = Limits { each: args.limit, all: args.budget };
@@ -118,7 +119,11 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
         growth: explainer.growth(&script, &prover, &reference, &pool, interrupt)?,
     };
     let (sampler, limit) = (Sampler::default(), args.limit.min(SAMPLED));
-    let location = Location::of(&script, &target, reference.solver(), &sampler, limit, &Meter::default(), interrupt)?;
+    let mut location =
+        Location::of(&script, &target, reference.solver(), &sampler, limit, &Meter::default(), interrupt)?;
+    if matches!(run.answer, Answer::Unknown(_)) && run.cpu_seconds < limit.as_secs_f64() {
+        location.forget_stacks();
+    }
     let contrast = |fast| Contrast::of([&script, fast], &location, (&target, &sampler), limit, interrupt);
     let against = relative.as_ref().map(contrast).transpose()?;
     let quantifiers = Instantiations::of(&script, relative.as_ref(), &target, args.limit, interrupt)?;

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use super::matrix::{MatrixRequest, Prepared, prepared};
 use crate::defects::matrix::LeftOut;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::all_commands::with_only;
+use crate::defects::oracle::all_commands::{computes, with_only};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::NO_QUERY;
 use crate::defects::oracle::references::as_read;
@@ -13,6 +13,7 @@ use crate::defects::stability::{Stabilities, Stability};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::failure::NotWritten;
+use crate::support::note;
 use crate::support::stderr::progress;
 use crate::support::storage::write_atomically;
 
@@ -30,6 +31,12 @@ pub(crate) fn run(args: &MatrixRequest, count: u32, interrupt: &Interrupt) -> an
         if script.queries().next().is_none() {
             all.left_out.push(LeftOut { instance: subject.name.clone(), reason: format!("it {NO_QUERY}") });
             continue;
+        }
+        if subject.script.commands.iter().any(computes) {
+            note::once(&format!(
+                "{}: only its queries run; `matrix` without --perturb times all commands",
+                subject.name
+            ));
         }
         for prover in &provers {
             progress!("{}: {} runs its forms", subject.name, prover.name());

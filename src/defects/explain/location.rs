@@ -58,7 +58,8 @@ impl Location {
     ) -> Result<Self, OracleError> {
         let text = |solver| text_for(script, solver).unwrap_or_default();
         let sample = |solver| sampler.sample(solver, &text(solver), limit, meter, interrupt);
-        let beside = are_versions(target, reference).then(|| sample(reference)).transpose()?.and_then(Result::ok);
+        let is_other_version = are_versions(target, reference) && target.label() != reference.label();
+        let beside = is_other_version.then(|| sample(reference)).transpose()?.and_then(Result::ok);
         let (stacks, counters) = (sample(target)?, counters::growing(target, &text(target), meter, interrupt)?);
         // A solver that has printed counters has kept its limit.
         let ignored_limit =

@@ -28,6 +28,7 @@ const FACTOR: u64 = 4;
 const LEAST: u64 = 20;
 
 /// The quantifiers that the slow script instantiates far more often than the fast one, or most often if there is none.
+/// If none stands out, they are those that only the fast script instantiates: a solver that gives up has missed them.
 #[derive(Debug, Serialize)]
 pub(crate) struct Instantiations(Vec<Quantifier>);
 
@@ -53,7 +54,7 @@ impl Instantiations {
             return Ok(None);
         }
         let (named, terms) = with_names(slow, fast.unwrap_or(slow));
-        let of_slow = counted(&named, target, limit, interrupt)?.unwrap_or_default();
+        let Some(of_slow) = counted(&named, target, limit, interrupt)? else { return Ok(None) };
         let of_fast =
             fast.map(|fast| counted(&with_names(fast, slow).0, target, limit, interrupt)).transpose()?.flatten();
         let quantifier = |(name, &slow): (&String, &u64)| Quantifier {
@@ -63,22 +64,32 @@ impl Instantiations {
         };
         let mut all: Vec<Quantifier> = of_slow.iter().map(quantifier).collect();
         all.retain(|it| it.slow >= LEAST.max(FACTOR * it.fast.unwrap_or(0)));
-        all.sort_by_key(|it| std::cmp::Reverse(it.slow - it.fast.unwrap_or(0)));
+        if all.is_empty() {
+            let missed = of_fast
+                .iter()
+                .flatten()
+                .filter(|(name, count)| **count > 0 && of_slow.get(*name).is_none_or(|it| *it == 0));
+            all.extend(missed.map(|(name, &fast)| Quantifier { name: name.clone(), slow: 0, fast: Some(fast) }));
+        }
+        all.sort_by_key(|it| std::cmp::Reverse(it.slow.abs_diff(it.fast.unwrap_or(0))));
         all.truncate(MOST_LISTED);
         for it in &mut all {
             if let Some(&term) = terms.get(&it.name) {
                 it.name = shortened(&print_term(&slow.terms, term, Dialect::SmtLib26).unwrap_or_default(), MOST_SHOWN);
             }
         }
-        Ok((!of_slow.is_empty()).then_some(Instantiations(all)))
+        Ok((!of_slow.is_empty() || !all.is_empty()).then_some(Instantiations(all)))
     }
 
     pub(crate) fn markdown(&self) -> String {
         let mut out = String::from("## Quantifiers\n\n");
-        out += match self.0.first().map(|it| it.fast) {
+        out += match self.0.first().map(|it| (it.slow, it.fast)) {
             None => "No quantifier stands out by its number of instances.\n",
-            Some(None) => "These are instantiated most often.\n\n| quantifier | instances |\n| --- | ---: |\n",
-            Some(Some(_)) => {
+            Some((0, _)) => {
+                "Only the fast script instantiates these.\n\n| quantifier | slow | fast |\n| --- | ---: | ---: |\n"
+            }
+            Some((_, None)) => "These are instantiated most often.\n\n| quantifier | instances |\n| --- | ---: |\n",
+            Some((_, Some(_))) => {
                 "The slow script instantiates these far more often.\n\n| quantifier | slow | fast |\n| --- | ---: | ---: |\n"
             }
         };

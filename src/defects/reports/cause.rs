@@ -69,7 +69,7 @@ impl CauseReport {
                     "The target may lack something else as well"
                 }
             ),
-            () => format!("The script needs {summary} to fail."),
+            () => format!("The failure needs {summary}."),
         };
         if !self.caveats.is_empty() {
             let _ = write!(cause, "\n\n{}", self.caveats.join(" "));

@@ -9,13 +9,17 @@ use crate::defects::oracle::evidence::{Inputs, Instance};
 use crate::defects::oracle::model::Model;
 use crate::defects::oracle::performance::{Confirmed, Step};
 use crate::defects::oracle::verification::Verification;
+use crate::smt::smtlib::expression::expression_length;
 use crate::smt::smtlib::script::Command;
 use crate::smt::smtlib::symbol::Symbol;
 use crate::support::markdown::{cell, fenced, plain};
 
 /// Whether the target is stuck in the last command of `instance`, and that is no query. It may well answer the queries.
 pub(super) fn is_stuck_after_queries(confirmed: &Confirmed, instance: &str) -> bool {
-    let last = instance.lines().next_back().unwrap_or_default();
+    let mut last = instance.trim();
+    while let Some(length) = expression_length(last).filter(|&it| 0 < it && it < last.len()) {
+        last = last[length..].trim_start();
+    }
     confirmed.kind() == "no-answer" && computes(&Command::Other(Symbol::new(last)))
 }
 

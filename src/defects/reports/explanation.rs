@@ -95,7 +95,9 @@ fn write_along(out: &mut String, along: &Along, growth: &Growth) -> std::fmt::Re
     writeln!(out, "| ---: | ---: | --- | ---: | --- | ---: |")?;
     for point in &along.points {
         let (target, reference) = (&point.target, &point.reference);
-        write!(out, "| {} | {} ", point.size, point.factor)?;
+        // A float has no more exact digits.
+        let size = if point.size < 1e15 { point.size.to_string() } else { format!("{:.3e}", point.size) };
+        write!(out, "| {size} | {} ", point.factor)?;
         writeln!(out, "| {} | {} | {} | {} |", target.result, seconds(target), reference.result, seconds(reference))?;
     }
     if along.budget_ended {

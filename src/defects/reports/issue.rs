@@ -253,9 +253,7 @@ mod tests {
     #[test]
     fn a_target_that_is_stuck_after_its_query_is_not_said_to_give_no_answer() {
         let title = |instance| super::super::evidence::title(&confirmed("z3@5.4.1"), instance);
-        assert!(
-            title("(check-sat)\n(get-value (a))\n").starts_with("z3@5.4.1 does not finish the last command in 5 s")
-        );
+        assert!(title("(check-sat)\n(apply\n smt)\n").starts_with("z3@5.4.1 does not finish the last command in 5 s"));
         assert!(title("(check-sat)\n").starts_with("z3@5.4.1 gives no answer in 5 s"));
     }
 
@@ -263,7 +261,7 @@ mod tests {
     fn what_was_not_measured_is_not_claimed() {
         let silent = issue("z3@5.4.1", "z3", None);
         assert!(silent.contains("Is this a regression? I don't know"), "{silent}");
-        assert!(silent.contains("no older version of z3 was tried"), "{silent}");
+        assert!(silent.contains("no older version of z3 was tried with these options"), "{silent}");
         // Of other solvers, of newer versions and of the same with options nothing follows.
         let others =
             matrix(&[("cvc5@1.0.3", Some(0.1)), ("z3@6.0", Some(0.1)), ("z3@4.8.5 smt.arith.solver=2", Some(0.1))]);

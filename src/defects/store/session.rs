@@ -75,8 +75,10 @@ pub(crate) struct Session {
     /// Other versions, on which each defect is tried.
     pub(crate) also: Vec<InstalledProver>,
     pub(crate) explainer: Option<Explainer>,
-    /// Whether scripts come from a user, and not from a search.
+    /// Whether any scripts come from a user.
     pub(crate) has_users_scripts: bool,
+    /// Whether any come from a search.
+    pub(crate) has_fuzzed_scripts: bool,
     verifiers: Vec<InstalledProver>,
     between: Vec<InstalledProver>,
     limits: ConfirmSettings,
@@ -123,6 +125,7 @@ impl Session {
             also: Vec::new(),
             explainer: None,
             has_users_scripts: false,
+            has_fuzzed_scripts: true,
             verifiers: verifiers.into_iter().map(InstalledProver::new).collect(),
             between: between.into_iter().map(InstalledProver::new).collect(),
             limits,

@@ -115,13 +115,13 @@ pub(super) fn applications(script: &Script) -> impl Iterator<Item = (TermId, &'s
     script.terms.subterms(roots).filter_map(|term| Some((term, operator_of(&script.terms, term)?)))
 }
 
-/// The operator of a script that [`operator_of`] calls `name`: that itself if the script has it, or else the first.
-fn spelling<'a>(name: &'a str, script: &Script) -> &'a str {
+/// The operators of a script that [`operator_of`] calls `name`.
+fn spellings(name: &str, script: &Script) -> BTreeSet<&'static str> {
     let own = |(term, common)| match script.terms.head(term) {
         Head::Operator(operator) if common == name => Some(operator.name()),
         _ => None,
     };
-    applications(script).filter_map(own).min_by_key(|it| *it != name).unwrap_or(name)
+    applications(script).filter_map(own).collect()
 }
 
 impl Signature {
@@ -150,14 +150,18 @@ impl Signature {
     /// This key in words, with each operator as the witness's `script` spells it. A missing rewrite is named by the outer term,
     /// so they add an open range that the witness needs.
     pub(super) fn summary(&self, witness: Option<&Signature>, script: &Script) -> String {
-        let spelled = |names: &Operators| names.iter().map(|name| spelling(name, script).to_owned()).collect();
-        let (operators, missing_rewrites) = (spelled(&self.operators), spelled(&self.missing_rewrites));
-        let words = Signature { operators, missing_rewrites, ..self.clone() };
+        let mut words = self.to_string();
+        for name in &self.operators {
+            let own = spellings(name, script);
+            if !own.is_empty() && !own.contains(name.as_str()) {
+                words = words.replace(&code(name), &own.into_iter().map(code).collect::<Vec<_>>().join(" or "));
+            }
+        }
         let is_open = |it: &Signature| it.operators.contains(OPEN_RANGE);
         if witness.is_some_and(is_open) && !is_open(self) {
             return format!("{words}, on {}", listed(&Operators::from([OPEN_RANGE.to_owned()])));
         }
-        words.to_string()
+        words
     }
 
     /// Whether a solver meets this operator in a script of this signature, or in the definitions of its operators.

@@ -104,7 +104,7 @@ struct Parser<'a> {
     global_declarations: bool,
     /// The logic is a higher-order one, in which functions take fewer arguments than they have parameters.
     higher_order: bool,
-    /// The logic has reals but no integers, and the sort `Int` was not named since. A numeral is then a real.
+    /// The script is of real arithmetic alone, so a numeral is a real.
     has_only_reals: bool,
     /// The script declares sorts, which may have the names of built-in ones.
     has_sorts: bool,

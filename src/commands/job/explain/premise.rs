@@ -12,7 +12,7 @@ use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::process::Interrupt;
 
-/// Warns of what is not as an explanation takes it to be.
+/// Warns of what is not as an explanation takes it to be. Gives the target's run on the script.
 ///
 /// # Errors
 /// A script that the target does not take, a solver that cannot be run, or an interrupt.
@@ -23,7 +23,7 @@ pub(super) fn check(
     target: &InstalledProver,
     reference: &InstalledProver,
     interrupt: &Interrupt,
-) -> anyhow::Result<()> {
+) -> anyhow::Result<Timed> {
     let file = args.file.display();
     let ask = |prover: &InstalledProver, script: &Script| -> Result<Timed, OracleError> {
         Ok(prover.ask(&Question { script, seed: None, limit: args.limit, check_model: false }, interrupt)?.timed)
@@ -32,7 +32,8 @@ pub(super) fn check(
     if let Some(refusal) = refusal(target.name(), &slow.answer) {
         bail!("{file}: {refusal}");
     }
-    if !ran_out(&slow, args.limit) {
+    // An unstable script may end in `unknown`, and its other form in an answer.
+    if !ran_out(&slow, args.limit) && (slow.answer.is_solved() || relative.is_none()) {
         let Timed { answer, cpu_seconds, .. } = &slow;
         tracing::warn!("{file} is not slow for {}: {answer} after {cpu_seconds:.2} s of CPU time", target.name());
     }
@@ -42,11 +43,11 @@ pub(super) fn check(
         let Timed { answer, cpu_seconds, .. } = &quick;
         tracing::warn!("{} does not answer {file}: {answer} after {cpu_seconds:.2} s of CPU time", reference.name());
     }
-    let Some((relative, against)) = relative.zip(args.against.as_ref()) else { return Ok(()) };
+    let Some((relative, against)) = relative.zip(args.against.as_ref()) else { return Ok(slow) };
     let against = against.display();
     if relative == script {
         tracing::warn!("{against} is the same script as {file}: there is nothing to compare");
-        return Ok(());
+        return Ok(slow);
     }
     let fast = ask(target, relative)?;
     if let Some(refusal) = refusal(target.name(), &fast.answer) {
@@ -56,5 +57,5 @@ pub(super) fn check(
         let Timed { answer, cpu_seconds, .. } = &fast;
         tracing::warn!("{against} is not fast for {}: {answer} after {cpu_seconds:.2} s of CPU time", target.name());
     }
-    Ok(())
+    Ok(slow)
 }

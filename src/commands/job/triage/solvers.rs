@@ -44,6 +44,7 @@ pub(super) fn session(args: &TriageRequest, known: Vec<Pattern>, interrupt: &Int
     let limits = ConfirmSettings::new(args.confirm_limit.unwrap_or(args.limit * CONFIRM_FACTOR), args.limit);
     let mut session = Session::new(solvers, limits, known, args.jobs.get())?;
     session.has_users_scripts = !args.inputs.iter().all(|input| holds_defects(input));
+    session.has_fuzzed_scripts = args.inputs.iter().any(|input| holds_defects(input));
     session.also = provers(&args.also, &profiles, interrupt)?;
     if !args.no_explain {
         let observed = Observed { cpu: args.limit, soft: 0 };

@@ -138,15 +138,20 @@ fn change_everywhere(script: &mut Script, mut change: impl FnMut(&mut Terms, Ter
         let rebuilt = if same { term } else { terms.with_arguments(term, &arguments) };
         results[index] = change(terms, rebuilt);
     }
-    for root in commands.iter_mut().flat_map(Command::terms_mut) {
+    for root in roots(commands) {
         *root = results[root.0 as usize];
     }
+}
+
+/// The terms that are scaled. A recursion with other constants may never end, so its definition stays.
+fn roots(commands: &mut [Command]) -> impl Iterator<Item = &mut TermId> {
+    commands.iter_mut().filter(|it| !matches!(it, Command::DefineRecursive(_))).flat_map(Command::terms_mut)
 }
 
 /// Which terms occur somewhere where no literal is demanded.
 fn free_terms(commands: &mut [Command], terms: &Terms) -> Vec<bool> {
     let mut free = vec![false; terms.len()];
-    for root in commands.iter_mut().flat_map(Command::terms_mut) {
+    for root in roots(commands) {
         free[root.0 as usize] = true;
     }
     // Arguments precede their terms.
@@ -179,6 +184,19 @@ pub(super) fn tree_size(script: &Script) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
+
+    #[test]
+    fn the_step_of_a_recursion_is_not_scaled() {
+        let script = |start| {
+            let text =
+                format!("(define-fun-rec f ((n Int)) Int (ite (< n 2) n (f (- n 1))))(assert (= (f {start}) 0))");
+            parse(&text, "", &ParseOptions::default()).expect("a script")
+        };
+        let mut doubled = script(2);
+        assert_eq!(scale_integers(&mut doubled, Factor { numerator: 2, denominator: 1 }), Some(4.0));
+        assert!(doubled == script(4));
+    }
 
     #[test]
     fn numbers_of_any_length_are_scaled_and_rounded() {

@@ -49,10 +49,13 @@ impl List {
     }
 
     fn text(&self, defect: &DefectReport) -> Option<Text> {
+        // Our own text shows whether anything was reduced, but a user knows the size of the file.
+        let (file, reduced) = (defect.as_found.text.len(), defect.instance.len());
+        let found_bytes = defect.members.first().map(|member| member.found.bytes);
         let issue = Issue {
             title: &defect.title,
             instance: &defect.instance,
-            found_bytes: Some(defect.as_found.text.len()),
+            found_bytes: found_bytes.map(|printed| if printed.min(file) > reduced { file } else { printed }),
             is_reduced: defect.members.first().is_some_and(|member| member.reduced.is_some() && !member.unfinished),
             is_fuzzed: defect.is_fuzzed,
             confirmed: defect.confirmed.as_ref()?,

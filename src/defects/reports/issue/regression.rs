@@ -79,7 +79,9 @@ impl fmt::Display for History {
             return match self.older.iter().map(|(version, ..)| version.as_str()).collect::<Vec<_>>().join(", ").as_str()
             {
                 // CVC4 is no version of cvc5 here, although people call it so.
-                "" => write!(f, "I don't know: no older version of {} was tried.", plain(&self.name)),
+                "" => {
+                    write!(f, "I don't know: no older version of {} was tried with these options.", plain(&self.name))
+                }
                 asked => write!(f, "I don't know: none of {asked} answers."),
             };
         };

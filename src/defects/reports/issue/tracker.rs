@@ -100,7 +100,7 @@ mod tests {
 
         Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s
 
-        Is this a regression? I don't know: no older version of cvc5 was tried.
+        Is this a regression? I don't know: no older version of cvc5 was tried with these options.
 
         Reduced from 443 bytes.
 
@@ -134,7 +134,7 @@ mod tests {
 
         Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s
 
-        Is this a regression? I don't know: no older version of boolector was tried.
+        Is this a regression? I don't know: no older version of boolector was tried with these options.
 
         Reduced from 443 bytes.
         ");

@@ -40,7 +40,11 @@ impl Session {
             let known: Vec<RunRow> = runs.known.iter().filter(is_of_mode).cloned().collect();
             Confirmation { target, reference, verifiers: &verifiers, settings, pool: &self.pool }.confirm_with(
                 script,
-                PerScript { seeds: seed_limit, reference: self.longest_reference(), is_users: self.has_users_scripts },
+                PerScript {
+                    seeds: seed_limit,
+                    reference: self.longest_reference(),
+                    is_users: !self.has_fuzzed_scripts,
+                },
                 &known,
                 runs.on_run,
                 interrupt,

@@ -9,7 +9,7 @@ use super::super::term::TermId;
 use super::Parser;
 use super::declaration::is_declaration;
 use super::error::{Fault, Parsed};
-use super::number::is_of_reals;
+use super::number::{is_of_reals, keeps_to_reals};
 use super::scope::{Function, Meaning, NameId};
 
 /// The most levels that one `push` may open: more is a mistake, and would only fill memory.
@@ -67,7 +67,7 @@ impl Parser<'_> {
             "set-logic" => {
                 let logic = self.symbol("the name of a logic")?;
                 self.higher_order = logic.starts_with("HO_");
-                self.has_only_reals = is_of_reals(logic);
+                self.has_only_reals = is_of_reals(logic) && keeps_to_reals(self.text);
                 Command::SetLogic(Symbol::new(logic))
             }
             "push" | "pop" => self.level(name == "push")?,

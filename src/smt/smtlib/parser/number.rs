@@ -1,13 +1,33 @@
 //! Numbers: literals, what solvers read as literals, and integers where reals are wanted.
 
+use super::super::lexer::{Lexer, TokenKind};
+use super::super::signature::table;
 use super::super::sort::Sort;
+use super::super::symbol::Symbol;
 use super::super::term::{Head, LiteralKind, TermId};
 use super::Parser;
+
+/// The operators of the logics of reals.
+const OF_REALS: [&str; 20] = [
+    "true", "false", "not", "and", "or", "=>", "xor", "=", "distinct", "ite", "+", "-", "*", "/", "<", "<=", ">", ">=",
+    "select", "store",
+];
 
 /// Whether a logic has real arithmetic, and no theory with integers.
 pub(super) fn is_of_reals(logic: &str) -> bool {
     let theories = ["QF_", "A", "UF"].iter().fold(logic, |rest, part| rest.strip_prefix(part).unwrap_or(rest));
-    ["LRA", "NRA", "NRAT", "RDL"].contains(&theories)
+    ["LRA", "NRA", "RDL"].contains(&theories)
+}
+
+/// Whether a script has nothing that may need an integer. Z3 takes such terms in any logic, and `reset` ends the logic.
+pub(super) fn keeps_to_reals(text: &str) -> bool {
+    let mut lexer = Lexer::new(text, false);
+    let tokens = std::iter::from_fn(|| lexer.next_token().ok().filter(|it| it.kind != TokenKind::End));
+    let symbols = tokens.filter(|it| matches!(it.kind, TokenKind::Symbol | TokenKind::QuotedSymbol));
+    symbols.map(|it| text[it.start as usize..it.end as usize].trim_matches('|')).all(|word| {
+        !["Int", "_", "reset"].contains(&word)
+            && (OF_REALS.contains(&word) || table().readings(Symbol::new(word)).is_empty())
+    })
 }
 
 impl Parser<'_> {
@@ -82,5 +102,26 @@ impl Parser<'_> {
 
     fn through_to_real(&mut self, term: TermId) -> TermId {
         self.terms.applied("to_real", &[term]).unwrap_or(term)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::smt::smtlib::dialect::Dialect;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use crate::smt::smtlib::printer::{PrintOptions, print};
+
+    #[test]
+    fn numerals_are_reals_only_in_a_script_that_keeps_to_its_logic_of_reals() {
+        for (written, printed) in [
+            ("(= r (ite (< r 0) 1 2))", "(= r (ite (< r 0.0) 1.0 2.0))"),
+            ("(= (mod (to_int r) 2) 1)", "(= (mod (to_int r) 2) 1)"),
+            ("(= (str.at \"a\" 0) \"a\")", "(= (str.at \"a\" 0) \"a\")"),
+        ] {
+            let text = format!("(set-logic QF_LRA)(declare-const r Real)(assert {written})");
+            let script = parse(&text, "", &ParseOptions::default()).expect("a script");
+            let text = print(&script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
+            assert!(text.contains(printed), "{text}");
+        }
     }
 }

@@ -35,8 +35,6 @@ impl Parser<'_> {
         }
         if token.kind != TokenKind::LeftParenthesis {
             let text = self.symbol_text(token, "a sort")?;
-            // Z3 takes integers in any logic.
-            self.has_only_reals &= text != "Int";
             match text {
                 "Int" if !self.has_sorts => return Ok(SortPattern::Sort(Sort::INT)),
                 "String" if !self.has_sorts => return Ok(SortPattern::Sort(Sort::STRING)),
