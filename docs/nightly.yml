@@ -13,13 +13,27 @@ jobs:
     env:
       NIGHT: nights/${{ github.run_number }}-${{ github.run_attempt }}
       URL: ${{ vars.MULSTRINGFUZZ_URL }}
+      COMMIT: ${{ vars.MULSTRINGFUZZ_COMMIT }}
     steps:
       - uses: actions/checkout@v5
+      # Z3 keeps its tests in another repository.
+      - uses: actions/checkout@v5
+        with:
+          repository: Z3Prover/z3test
+          path: z3test
       - run: cmake -B build -DCMAKE_BUILD_TYPE=Release && cmake --build build -j 4
-      - run: |
-          rustup update stable
-          cargo install --locked --git "$URL" mulstringfuzz
-          mulstringfuzz setup z3@5.4.2 cvc5@1.4.2 cvc4@1.8
+      - id: program
+        uses: actions/cache/restore@v5
+        with:
+          path: ~/.cargo/bin/mulstringfuzz
+          key: mulstringfuzz-${{ env.COMMIT }}
+      - if: steps.program.outputs.cache-hit != 'true'
+        run: rustup update stable && cargo install --locked --git "$URL" --rev "$COMMIT" mulstringfuzz
+      - if: steps.program.outputs.cache-hit != 'true'
+        uses: actions/cache/save@v5
+        with:
+          path: ~/.cargo/bin/mulstringfuzz
+          key: mulstringfuzz-${{ env.COMMIT }}
       - uses: actions/cache/restore@v5
         with:
           path: nights
@@ -27,9 +41,12 @@ jobs:
           restore-keys: nights/
       - id: fuzz
         run: |
+          mulstringfuzz setup z3@5.4.2 cvc5@1.4.2
           mkdir -p nights
-          mulstringfuzz fuzz --target ./build/z3 --reference z3@5.4.2 --generator all --budget 1h \
-              --known nights --fail-on-defect --out "$NIGHT"
+          # Each night passes on what it knows, so the last week is enough.
+          find nights -mindepth 1 -maxdepth 1 | sort -V | head -n -7 | xargs -r rm -r
+          mulstringfuzz fuzz --target ./build/z3 --reference z3@5.4.2 --generator all --seeds z3test/regressions/smt2 \
+              --budget 1h --known nights --fail-on-regression --out "$NIGHT"
       # A night that fails must be known to the next one.
       - if: ${{ !cancelled() && steps.fuzz.outcome != 'skipped' }}
         uses: actions/cache/save@v5
@@ -38,7 +55,12 @@ jobs:
           key: ${{ env.NIGHT }}
       - if: ${{ !cancelled() && steps.fuzz.outcome != 'skipped' }}
         run: test ! -f "$NIGHT/summary.md" || cat "$NIGHT/summary.md" >>"$GITHUB_STEP_SUMMARY"
+      - if: ${{ failure() && steps.fuzz.outcome == 'failure' }}
+        run: |
+          mulstringfuzz export "$NIGHT" --format z3 --out new-tests
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          path: ${{ env.NIGHT }}
+          path: |
+            ${{ env.NIGHT }}
+            new-tests

@@ -7,3 +7,4 @@ pub(crate) mod history;
 pub(crate) mod recheck;
 pub(crate) mod suite;
 pub(crate) mod test;
+mod work_limit;

@@ -97,12 +97,53 @@ fn an_exported_test_fails_from_the_release_that_bisect_names() {
 }
 
 #[test]
+fn an_exported_test_limits_the_work_so_that_the_bad_release_fails_it_however_long_a_suite_waits() {
+    let folder = Folder::new(&format!("{HEAD}{REGRESSION}(check-sat)"), &["z3@5.4.2", "z3@5.5.0"]);
+    let export = "export a.smt2 --format z3 --reference z3@5.4.2";
+    assert!(!folder.run(&format!("{export} --target z3@5.5.0 --out tests")).contains("warning"));
+    has(&folder.ends(1, "regress tests --target z3@5.5.0 --limit 1m"), &["unknown"]);
+    folder.run("regress tests --target z3@5.4.2");
+    has(&folder.run(&format!("{export} --target z3@5.4.2 --out idle")), &["guards nothing"]);
+    has(&folder.ends(2, "export a.smt2 --format cvc5 --reference z3@5.4.2 --out other"), &["no version of cvc5"]);
+}
+
+#[test]
+fn bisect_marks_a_merge_and_refuses_a_clone_that_lacks_objects() {
+    let folder = Folder::new(&format!("{HEAD}{REGRESSION}(check-sat)"), &["z3@5.4.2", "z3@5.5.0"]);
+    folder.link("good", "z3@5.4.2");
+    folder.link("bad", "z3@5.5.0");
+    let commit = |solver: &str| {
+        folder.write("repo/build", format!("ln -s '{}' z3", folder.path(solver).display()));
+        git(&folder, "add .");
+        git(&folder, &format!("commit -m {solver}"));
+    };
+    folder.write("repo/build", "");
+    git(&folder, "init -b main");
+    commit("good");
+    git(&folder, "checkout -b side");
+    commit("bad");
+    git(&folder, "checkout main");
+    git(&folder, "merge --no-ff -m joined side");
+    let limit = limit(&[REGRESSION]);
+    let bisect =
+        format!("bisect a.smt2 --limit {limit} --good HEAD~1 --bad HEAD --build 'sh build' --target z3 --work work");
+    has(&folder.run(&format!("{bisect} --repo repo")), &["(joined); it is a merge"]);
+    git(&folder, "config uploadpack.allowFilter true");
+    for (name, option, hint) in
+        [("shallow", "--depth=1", "--unshallow"), ("partial", "--filter=blob:none", "without --filter")]
+    {
+        git(&folder, &format!("clone {option} file://{} ../{name}", folder.path("repo").display()));
+        has(&folder.ends(2, &format!("{bisect} --repo {name}")), &[hint]);
+    }
+}
+
+#[test]
 fn a_night_fails_only_for_a_new_cause_and_bisect_names_its_commit() {
     let folder = planted();
     std::fs::create_dir(folder.path("nights")).expect("a folder");
     let limit = limit(&WITNESSES);
     let fuzz = format!(
-        "fuzz --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} --seeds in --pop 2 --generations 0 --no-hunt --known nights --fail-on-defect"
+        "fuzz --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} --seeds in --pop 2 --generations 0 --no-hunt --known nights --fail-on-regression"
     );
     for (night, (target, code, summary)) in [
         ("z1", 1, "New defect 001: a missing rewrite of `str.from_int`"),

@@ -6,6 +6,7 @@ use mulstringfuzz::solver::answer::Answer;
 use mulstringfuzz::solver::answer::crash::is_same_crash;
 use mulstringfuzz::solver::process::{Interrupt, Limits, Run};
 
+use crate::support::fixture::compiled_c;
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
 use crate::support::timing::{limit_for, option};
@@ -57,12 +58,12 @@ fn failed_assertions_of_z3_differ_by_file_and_line() {
 }
 
 #[test]
-fn cvc5_is_confirmed_in_safe_mode_without_expert_options_or_claims_about_seeds() {
+fn cvc5_is_also_tried_in_safe_mode_without_expert_options_or_claims_about_seeds() {
     let folder = Folder::new(SLOW_FOR_CVC5, &["cvc5@1.4.2", "z3@5.5.0"]);
     let limit = limit_for("z3@5.5.0", SLOW_FOR_CVC5, Duration::from_secs(1));
-    folder.run(&format!("{} --target cvc5@1.4.2 --reference z3@5.5.0", triage(limit, 8)));
+    folder.run(&format!("{} --target cvc5@1.4.2 --reference z3@5.5.0", triage(limit, 30)));
     let issue = folder.read("t/clusters/001/issue.md");
-    has(&issue, &["`cvc5 --lang smt2.6 --safe-mode=safe instance.smt2`", "launcher"]);
+    has(&issue, &["`cvc5 --lang smt2.6 instance.smt2`", "also shows with `--safe-mode=safe`", "launcher"]);
     assert!(!issue.contains("seed") && !issue.contains("fuzzer"), "{issue}");
     has(&folder.read("t/benchexec.xml"), &["<option>--lang</option>\n  <option>smt2.6</option>"]);
     let array = "(declare-const a (Array Int Int))(assert (= a ((as const (Array Int Int)) 1)))(check-sat)";
@@ -107,4 +108,32 @@ fn findings_about_helper_solvers_are_kept_apart() {
     let said = folder.run("fuzz --target cvc5@1.4.2 --reference z3@5.5.0 --seeds a.smt2 --no-ladder --pop 2 --evaluations 1 --fail-on-defect --out r");
     has(&said, &["0 wrong answers, models or crashes (none in your target)", "helper solvers"]);
     assert!(!folder.path("r/hunt/findings/001").exists());
+}
+
+#[test]
+fn a_build_with_address_sanitizer_runs_and_its_memory_error_is_a_crash() {
+    // Z3 behind a first look at its script, which writes past a buffer if the script has `div`. It also leaks.
+    let source = r#"
+        #include <stdio.h>
+        #include <stdlib.h>
+        #include <string.h>
+        #include <sys/wait.h>
+        #include <unistd.h>
+        int main(int count, char **words) {
+            char *volatile text = calloc(4096, 1);
+            FILE *file = fopen(words[count - 1], "r");
+            if (file && fread(text, 1, 4095, file) && strstr(text, "(div ")) text[4096] = 1;
+            text = NULL;
+            if (fork() == 0) execv(Z3, words);
+            int status = 0;
+            wait(&status);
+            return WEXITSTATUS(status);
+        }"#;
+    let z3 = format!("-DZ3=\"{}\"", solver("z3@5.5.0").executable.display());
+    // GCC 12's runtime may not start in a position-independent program on newer kernels.
+    let built = compiled_c("sanitized", source, &["-fsanitize=address", "-no-pie", &z3]);
+    let folder = Folder::new("(declare-const n Int)(assert (> n 1))(check-sat)", &[]);
+    folder.write("b.smt2", "(declare-const n Int)(assert (> (div n 2) 1))(check-sat)");
+    let said = folder.ends(1, &format!("regress a.smt2 b.smt2 --target '{}'", built.display()));
+    has(&said, &["PASS  a.smt2", "FAIL  b.smt2: crash", "heap-buffer-overflow"]);
 }

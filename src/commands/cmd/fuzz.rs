@@ -190,6 +190,9 @@ pub(crate) struct Arguments {
     /// Exit with code 1 if a defect is confirmed, or the run's hunt finds target or reference wrong; not for what is --known
     #[arg(long, help_heading = OUTPUT)]
     pub(crate) fail_on_defect: bool,
+    /// Exit with code 1 only for what is new and worse in the target than in the reference
+    #[arg(long, conflicts_with = "replay", help_heading = OUTPUT)]
+    pub(crate) fail_on_regression: bool,
     /// Print the summary as JSON
     #[arg(long, help_heading = OUTPUT)]
     pub(crate) json: bool,
@@ -290,7 +293,10 @@ impl Arguments {
         fuzzed.print(self.json, output).context("cannot write the summary")?;
         Ok(match () {
             () if fuzzed.is_interrupted => Status::Interrupted,
-            () if self.fail_on_defect && fuzzed.summary.defects + fuzzed.other_failures > 0 => Status::DefectsFound,
+            () if self.fail_on_defect && (fuzzed.summary.defects > 0 || fuzzed.failures.others > 0) => {
+                Status::DefectsFound
+            }
+            () if self.fail_on_regression && fuzzed.failures.regressions > 0 => Status::DefectsFound,
             () => Status::Done,
         })
     }

@@ -5,6 +5,7 @@ mod afterwards;
 mod campaign;
 mod earlier;
 mod job_summary;
+mod news;
 mod roles;
 mod seeds;
 mod summary;
@@ -41,8 +42,7 @@ pub(crate) struct Fuzzed {
     pub(crate) replayed: Option<PathBuf>,
     /// Whether the user interrupted it.
     pub(crate) is_interrupted: bool,
-    /// New wrong answers, wrong models and crashes of the run's two solvers, and fixed defects that fail again.
-    pub(crate) other_failures: u64,
+    pub(crate) failures: aftermath::Failures,
 }
 
 /// The patterns at the paths of `--known`, as settings hold them.
@@ -78,8 +78,12 @@ pub(crate) fn run<'a>(
     console.close();
     let (report, root, replayed) = ended?;
     let (reason, is_replay) = (report.reason, replayed.is_some());
-    let (summary, other_failures) = if is_replay { (report.summary, 0) } else { after.of(root, &report, interrupt)? };
+    let (summary, failures) = if is_replay {
+        (report.summary, aftermath::Failures::default())
+    } else {
+        after.of(root, &report, interrupt)?
+    };
     let is_interrupted = reason == StopReason::Interrupted || interrupt.is_set();
     let (root, replayed) = (root.to_owned(), replayed.map(Path::to_owned));
-    Ok(Fuzzed { summary, root, replayed, is_interrupted, other_failures })
+    Ok(Fuzzed { summary, root, replayed, is_interrupted, failures })
 }

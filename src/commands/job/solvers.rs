@@ -11,7 +11,7 @@ use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::{Profiles, SolverSpec};
 use crate::solvers::solver::provision::{
-    Cache, ProvisionError, Setup, check_requirements, find, known_profiles, provide_newest, self_test,
+    Cache, ProvisionError, Setup, check_requirements, find, find_any, known_profiles, provide_newest, self_test,
 };
 
 /// Gets every solver that is asked for. One that cannot be got does not keep the others from being got: the second value is
@@ -111,5 +111,13 @@ pub(crate) fn further_references(
 }
 
 pub(crate) fn installed_verifiers(profiles: &Profiles, cache: &Cache) -> impl Iterator<Item = Solver> {
-    VERIFIERS.into_iter().filter_map(|name| find(&SolverSpec::parse(name).ok()?, profiles, cache).ok())
+    VERIFIERS.into_iter().filter_map(|name| {
+        let spec = SolverSpec::parse(name).ok()?;
+        // The other names stand for one release each.
+        if ["z3", "cvc5"].contains(&name) {
+            find_any(&spec, profiles, cache)
+        } else {
+            find(&spec, profiles, cache).ok()
+        }
+    })
 }

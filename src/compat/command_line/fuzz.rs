@@ -82,10 +82,13 @@ macro_rules! from_shared_fields {
 impl FromArgMatches for FuzzArgs {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
         let it = Arguments::from_arg_matches(matches)?;
-        if it.reference.len() > 1 || it.ladder || it.no_ladder || it.variant.is_some_and(search::Variant::needs_ladder)
+        if it.reference.len() > 1
+            || it.ladder
+            || it.no_ladder
+            || it.fail_on_regression
+            || it.variant.is_some_and(search::Variant::needs_ladder)
         {
-            let why =
-                "FuzzArgs cannot hold several references, --ladder, --no-ladder or this variant: use CommandLine\n";
+            let why = "FuzzArgs cannot hold several references, --ladder, --no-ladder, --fail-on-regression or this variant: use CommandLine\n";
             return Err(clap::Error::raw(ErrorKind::InvalidValue, why));
         }
         let (reference, variant) = (it.reference.first().cloned(), it.variant.map(Variant::nearest));
@@ -118,7 +121,7 @@ impl Args for FuzzArgs {
 impl From<FuzzArgs> for Arguments {
     fn from(it: FuzzArgs) -> Self {
         let (reference, variant) = (it.reference.into_iter().collect(), it.variant.map(Into::into));
-        from_shared_fields!(Arguments, it, reference, variant, ladder: false, no_ladder: false)
+        from_shared_fields!(Arguments, it, reference, variant, ladder: false, no_ladder: false, fail_on_regression: false)
     }
 }
 

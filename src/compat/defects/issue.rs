@@ -36,6 +36,7 @@ impl Issue<'_> {
             found_bytes,
             is_reduced,
             is_fuzzed: true,
+            fails_in_safe_mode: None,
             confirmed,
             machine,
             family,

@@ -22,6 +22,8 @@ pub(crate) const FLAME_GRAPH: &str = "flamegraph.svg";
 const MOST_LISTED: usize = 10;
 /// With fewer samples the solver has hardly started, and loops nowhere.
 const LEAST_SAMPLES: u64 = 40;
+/// Two shares of a few hundred samples differ by less than this by chance.
+const LEAST_LEAD: f64 = 0.1;
 
 /// Where the target is stuck on one script.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -75,7 +77,23 @@ impl Location {
     }
 
     pub(crate) fn function(&self) -> Option<&str> {
-        self.stacks.as_ref().ok().filter(|stacks| stacks.samples() >= LEAST_SAMPLES)?.looping_function()
+        let stacks = self.stacks.as_ref().ok().filter(|stacks| stacks.samples() >= LEAST_SAMPLES)?;
+        let samples = |stacks: &Stacks, name: &str| stacks.share(name) * stacks.samples() as f64;
+        // A solver's start takes as long in the reference.
+        let is_own =
+            |name: &&str| self.reference.iter().all(|(_, beside)| 1.5 * samples(beside, name) < samples(stacks, name));
+        stacks.looping_function().filter(is_own)
+    }
+
+    /// The function whose share is furthest above its share in all the `others`, if that is more than noise.
+    pub(crate) fn function_unlike(&self, others: &[&Location]) -> Option<String> {
+        let lead = |name: &str, own: u8| {
+            let most = others.iter().filter_map(|it| it.stacks()).map(|it| it.share(name)).fold(0.0, f64::max);
+            f64::from(own) / 100.0 - most
+        };
+        let leads = self.stacks()?.shares().into_iter().map(|(name, own)| (lead(&name, own), name));
+        let clear = leads.filter(|(lead, _)| *lead >= LEAST_LEAD && !others.is_empty());
+        clear.max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, name)| name)
     }
 
     /// Drops the stacks of a target that gives up: they show its start, and no loop.
@@ -177,6 +195,31 @@ impl Location {
 mod tests {
     use super::super::stacks::tests::stacks;
     use super::*;
+
+    fn location(own: &[(&str, u32)], of_reference: &[(&str, u32)]) -> Location {
+        Location {
+            target: "new".into(),
+            stacks: Ok(stacks(own)),
+            reference: Some(("old".into(), stacks(of_reference))),
+            counters: Vec::new(),
+            ignored_limit: None,
+            rewrites: Vec::new(),
+        }
+    }
+
+    #[test]
+    fn a_function_in_which_the_reference_is_as_long_is_not_named() {
+        assert_eq!(location(&[("main;start", 50)], &[("main;start", 45)]).function(), None);
+    }
+
+    #[test]
+    fn defects_that_are_stuck_in_one_function_are_told_apart_by_another() {
+        let [one, other] =
+            ["split", "merge"].map(|it| location(&[("main;check", 80), (&format!("main;check;{it}"), 20)], &[]));
+        assert_eq!(one.function(), other.function());
+        assert_eq!(one.function_unlike(&[&other]).as_deref(), Some("split"));
+        assert_eq!([one.function_unlike(&[&one]), one.function_unlike(&[])], [None, None]);
+    }
 
     #[test]
     fn a_report_names_the_innermost_function_first_beside_the_reference() {

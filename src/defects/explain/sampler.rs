@@ -18,7 +18,7 @@ use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::Meter;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::{RunOptions, Solver};
-use crate::solvers::solver::process::{Interrupt, Limits};
+use crate::solvers::solver::process::{Interrupt, Limits, is_sanitized};
 
 const LIBRARY: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/stack_sampler.so"));
 /// The numbers under which the solver finds the file of samples and the library.
@@ -42,6 +42,9 @@ impl Sampler {
         meter: &Meter,
         interrupt: &Interrupt,
     ) -> Result<Result<Stacks, String>, OracleError> {
+        if is_sanitized(&solver.executable) {
+            return Ok(Err("it is built with a sanitizer, which refuses the sampler".to_owned()));
+        }
         let (mut samples, options) = match preloading() {
             Ok(prepared) => prepared,
             Err(error) => return Ok(Err(format!("the sampler cannot be loaded: {error}"))),

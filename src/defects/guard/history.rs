@@ -33,6 +33,7 @@ pub(crate) struct Revision {
     pub(crate) name: String,
     /// Of a commit.
     subject: Option<String>,
+    is_merge: bool,
 }
 
 /// Releases or commits, oldest first.
@@ -131,6 +132,7 @@ fn culprit(finding: Finding, revisions: &[Revision]) -> Result<Culprit, String> 
             skipped: (good + 1..bad).map(name).collect(),
             first_bad: name(bad),
             subject: revisions[bad].subject.clone(),
+            is_merge: revisions[bad].is_merge,
         }),
         Finding::BadFrom(bad) => Err(format!("{} already fails, so try an older --good", name(bad))),
         Finding::GoodUntil(good) => Err(format!("{} still passes", name(good))),

@@ -96,6 +96,7 @@ impl Suite<'_> {
             checks_model: true,
             checks_memory: false,
             found_in: None,
+            answered_by: None,
         };
         if let Some(confirmed) = folder.and_then(report_in).and_then(|report| report.confirmed) {
             // What is only slower may be answered just after the limit.
@@ -104,6 +105,7 @@ impl Suite<'_> {
                 (test.limit, test.checks_memory) = (confirmed.settings.confirm_limit, true);
             }
             (test.checks_model, test.found_in) = (false, confirmed.target.parse().ok());
+            test.answered_by = confirmed.reference.parse().ok();
             test.expected.pop();
             test.expected.push(confirmed.verification.is_verified().then_some(confirmed.answer));
         } else if let Some(finding) = folder.and_then(finding_in) {

@@ -14,6 +14,7 @@ use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::{alone, to_query};
 use crate::defects::oracle::testimony::Testimony;
 use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
@@ -21,6 +22,10 @@ use crate::solvers::solver::profile::SolverSpec;
 
 /// Options whose work is done for every script that needs it.
 const IMPLIED: [&str; 4] = ["--incremental", "-i", "--arrays-exp", "--check-models"];
+/// The shortest elapsed time after which Z3 leaves a tactic.
+const SHORTEST_SLICE_SECONDS: f64 = 2.0;
+/// Runs of a test whose passing may be due to that.
+const ATTEMPTS: u32 = 3;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Test {
@@ -41,6 +46,8 @@ pub(crate) struct Test {
     pub(crate) checks_memory: bool,
     /// The solver that the defect was found in.
     pub(crate) found_in: Option<SolverSpec>,
+    /// The solver that answered the defect's script.
+    pub(crate) answered_by: Option<SolverSpec>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -60,18 +67,37 @@ pub(crate) struct Tested {
     pub(crate) seconds: f64,
 }
 
+/// Whether Z3 may have left a tactic only because the machine was busy: it does so by the clock.
+fn may_be_cut_short(run: &Timed) -> bool {
+    run.wall_seconds >= SHORTEST_SLICE_SECONDS && run.wall_seconds > 1.5 * run.cpu_seconds
+}
+
 impl Test {
     pub(crate) fn run(&self, solver: &dyn Prover, interrupt: &Interrupt) -> Result<Tested, OracleError> {
-        let Test { script, limit, .. } = self;
         let is_had =
             |option: &str| IMPLIED.contains(&option) || solver.name().split_whitespace().any(|it| it == option);
         if let Some(option) = self.options.iter().find(|it| !is_had(it)) {
             let detail = format!("its COMMAND-LINE has {option}: add that to the solver's options");
             return Ok(Tested { outcome: Outcome::Error, detail, seconds: 0.0 });
         }
+        let mut seconds = 0.0;
+        for _ in 0..ATTEMPTS {
+            let all = AllCommands::of(self.whole.as_ref().unwrap_or(&self.script), solver, self.limit, interrupt)?;
+            let is_doubtful = solver.family().starts_with("z3") && may_be_cut_short(&all.reply.timed);
+            let tested = self.judged(all, solver, interrupt)?;
+            if tested.outcome != Outcome::Pass || !is_doubtful {
+                return Ok(tested);
+            }
+            seconds = tested.seconds;
+        }
+        let detail = "it passed, but Z3 changes tactics by the clock, and the machine is too busy".to_owned();
+        Ok(Tested { outcome: Outcome::Error, detail, seconds })
+    }
+
+    fn judged(&self, all: AllCommands, solver: &dyn Prover, interrupt: &Interrupt) -> Result<Tested, OracleError> {
+        let Test { script, limit, .. } = self;
         let question = Question { script, seed: None, limit: *limit, check_model: false };
-        let AllCommands { reply, slow } =
-            AllCommands::of(self.whole.as_ref().unwrap_or(script), solver, *limit, interrupt)?;
+        let AllCommands { reply, slow } = all;
         let (answers, ended) =
             (reply.answers(script), |outcome, detail| Ok(Tested { outcome, detail, seconds: reply.timed.cpu_seconds }));
         let is_judged = self.checks_model && !has_option_of_meaning(script);

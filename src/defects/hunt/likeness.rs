@@ -37,7 +37,11 @@ impl Likeness {
     pub(crate) fn is_like_in_any_version(&self, other: &Likeness) -> bool {
         let names =
             |it: &Likeness| it.solvers.iter().map(|name| name.split('@').next().map(str::to_owned)).collect::<Vec<_>>();
-        self.direction == other.direction && self.about == other.about && names(self) == names(other)
+        self.is_like_in_any_solver(other) && names(self) == names(other)
+    }
+
+    pub(crate) fn is_like_in_any_solver(&self, other: &Likeness) -> bool {
+        self.direction == other.direction && self.about == other.about
     }
 
     /// That of a finding with this smallest instance; `None` if there is nothing by which to tell.

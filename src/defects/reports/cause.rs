@@ -35,6 +35,12 @@ pub(crate) struct CauseReport {
     pub(crate) onset: Option<Onset>,
     /// The function in which the target loops.
     pub(crate) function: Option<String>,
+    /// Where it spends more time than the other defects that are stuck in that function.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) own_function: Option<String>,
+    /// Whether the target fails in its safe mode too, if it has one and was tried in it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) fails_in_safe_mode: Option<bool>,
     /// Beside each member.
     pub(crate) joined: Vec<Joined>,
     #[serde(skip)]
@@ -49,8 +55,9 @@ impl CauseReport {
     }
 
     /// The function in which the target loops, for a table.
-    pub(super) fn function_cell(&self) -> String {
-        self.function.as_ref().map_or_else(|| "-".to_owned(), |name| code(&cell(name)))
+    pub(crate) fn function_cell(&self) -> String {
+        let own = self.own_function.as_ref().map(|name| format!(", unlike the others in {}", code(&cell(name))));
+        self.function.as_ref().map_or_else(|| "-".to_owned(), |name| code(&cell(name)) + &own.unwrap_or_default())
     }
 
     /// The cause in a paragraph, and the terms that show it.
@@ -153,23 +160,29 @@ pub(crate) struct Culprit {
     pub(crate) first_bad: String,
     /// The first line of the commit's message; `None` for a release.
     pub(crate) subject: Option<String>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_merge: bool,
 }
 
 impl Culprit {
-    /// `None` if the two do not tell: a release, or a range of commits, may hold several causes.
+    /// `None` if the two do not tell: a release, a merge or a range of commits may hold several causes.
     pub(crate) fn is_same_cause(&self, other: &Culprit) -> Option<bool> {
         let is_comparable =
             self.subject.is_some() == other.subject.is_some() && self.skipped.is_empty() && other.skipped.is_empty();
-        Some(self.first_bad == other.first_bad).filter(|&is_same| is_comparable && (!is_same || self.subject.is_some()))
+        let is_one_change = self.subject.is_some() && !self.is_merge;
+        Some(self.first_bad == other.first_bad).filter(|&is_same| is_comparable && (!is_same || is_one_change))
     }
 }
 
 impl fmt::Display for Culprit {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Culprit { last_good, skipped, first_bad, subject } = self;
+        let Culprit { last_good, skipped, first_bad, subject, is_merge } = self;
         match subject {
             Some(subject) => write!(f, "the first bad commit is {first_bad} ({subject})")?,
             None => write!(f, "the first bad version is {first_bad}, and the last good one {last_good}")?,
+        }
+        if *is_merge {
+            write!(f, "; it is a merge, so bisect its branch next, up to {first_bad}^2")?;
         }
         if skipped.is_empty() {
             Ok(())

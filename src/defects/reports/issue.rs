@@ -30,6 +30,7 @@ pub(crate) struct Issue<'a> {
     pub(crate) is_reduced: bool,
     /// Whether a search found the script.
     pub(crate) is_fuzzed: bool,
+    pub(crate) fails_in_safe_mode: Option<bool>,
     pub(crate) confirmed: &'a Confirmed,
     pub(crate) machine: &'a Machine,
     /// The target's family, which decides the form.
@@ -213,6 +214,7 @@ mod tests {
             found_bytes: Some(443),
             is_reduced: true,
             is_fuzzed: true,
+            fails_in_safe_mode: Some(false),
             confirmed: &confirmed,
             machine: &machine,
             family,

@@ -1,5 +1,6 @@
 //! The list of all defects: `triage.md`, and for programs `triage.json`.
 
+use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 
 use serde::{Deserialize, Serialize};
@@ -22,6 +23,9 @@ pub(crate) struct List {
     pub(crate) defects: Vec<DefectReport>,
     /// The instances that are in none of them.
     pub(crate) dropped: Vec<Dropped>,
+    /// Why each defect that had a number is no longer listed.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) withdrawn: BTreeMap<u32, String>,
     /// Why steps are left, if any are.
     pub(crate) stopped: Option<Stopped>,
     pub(crate) conditions: Conditions,
@@ -121,6 +125,18 @@ impl Reason {
     pub const NOT_TRIED: &str = "not tried";
 }
 
+impl Reason {
+    /// Its words without the details of one instance.
+    fn kind(&self) -> String {
+        let words = self.to_string();
+        match self {
+            Reason::SameAs(_) => "the same as another".to_owned(),
+            _ if words.contains(" the known ") => "known".to_owned(),
+            _ => words.split(':').next().unwrap_or_default().to_owned(),
+        }
+    }
+}
+
 impl fmt::Display for Reason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -156,6 +172,9 @@ impl List {
             out += "| ---: | --- | ---: | ---: | --- | --- | --- |\n";
         }
         out.extend(self.defects.iter().map(row));
+        out.extend(
+            self.withdrawn.iter().map(|(number, why)| format!("\nDefect {number:03} is withdrawn: {}.\n", plain(why))),
+        );
         // A string cannot fail to be written to.
         let _ = write_ending(&mut out, self.taken_over, &self.dropped, &self.spent, self.stopped);
         out
@@ -207,12 +226,27 @@ pub(crate) fn write_ending(
     Ok(())
 }
 
-/// One line for each, but only one for all that were not tried and that no run has confirmed.
+/// With more dismissed instances than this, the list only counts them.
+const MOST_DROPPED: usize = 10;
+
+/// One line for each that a run has confirmed. The others are counted if they are many, or were not tried.
 fn write_dropped(out: &mut String, dropped: &[Dropped]) -> fmt::Result {
     let (untried, others): (Vec<&Dropped>, Vec<&Dropped>) =
         dropped.iter().partition(|dropped| matches!(dropped.reason, Reason::NotTried(_)) && !dropped.confirmed_by_run);
     if !dropped.is_empty() {
         writeln!(out, "\nNot listed above:\n")?;
+    }
+    let are_many = others.len() > MOST_DROPPED;
+    let (many, others): (Vec<&Dropped>, Vec<&Dropped>) = others
+        .into_iter()
+        .partition(|it| are_many && !it.confirmed_by_run && !matches!(it.reason, Reason::Internal(_)));
+    let mut counts = BTreeMap::<String, usize>::new();
+    for dropped in &many {
+        *counts.entry(dropped.reason.kind()).or_default() += 1;
+    }
+    if !many.is_empty() {
+        let counts: Vec<String> = counts.iter().map(|(kind, count)| format!("{} ({count})", plain(kind))).collect();
+        writeln!(out, "- {} were dismissed, and `triage.json` names each: {}", many.len(), counts.join(", "))?;
     }
     for Dropped { instance, reason, confirmed_by_run } in others {
         let confirmed = if *confirmed_by_run { "confirmed by the run, but here " } else { "" };
@@ -226,4 +260,30 @@ fn write_dropped(out: &mut String, dropped: &[Dropped]) -> fmt::Result {
         }
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn many_dismissed_scripts_are_one_line_but_a_confirmed_one_keeps_its_own() {
+        let dropped = |number: usize| Dropped {
+            instance: number.to_string(),
+            reason: if number < 20 {
+                Reason::Unfit(format!("z3 is not slow: {number}"))
+            } else {
+                Reason::SameAs("0".into())
+            },
+            confirmed_by_run: number == 0,
+        };
+        let mut out = String::new();
+        write_dropped(&mut out, &(0..23).map(dropped).collect::<Vec<_>>()).expect("a string");
+        insta::assert_snapshot!(out.trim(), @r"
+        Not listed above:
+
+        - 22 were dismissed, and `triage.json` names each: the same as another (3), z3 is not slow (19)
+        - 0: confirmed by the run, but here z3 is not slow: 0
+        ");
+    }
 }

@@ -245,6 +245,9 @@ pub(crate) struct Explained {
     pub(crate) variants: Vec<Variant>,
     /// Options with which the target answers.
     pub(crate) cures: Vec<String>,
+    /// Whether the target fails in its safe mode too, if it has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) fails_in_safe_mode: Option<bool>,
     /// With the last version of `--also` that answers, if the reference is no version of the target.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) comparison: Option<Comparison>,

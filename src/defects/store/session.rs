@@ -17,7 +17,7 @@ use std::time::Duration;
 use rustc_hash::FxBuildHasher;
 
 use super::entry::Entry;
-use super::event::{Dismissal, Explained, Fact, Setting};
+use super::event::{Explained, Fact, Setting};
 use super::examine::{Error, Examine, Runs, Work};
 use super::state::Store;
 use super::steps::Step;
@@ -239,14 +239,8 @@ impl Examine for Session {
 
     fn narrow(&self, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error> {
         self.follow_reference(entry, work)?;
-        let (mut fact, mut parts) = self.narrowed(entry, work)?;
-        fact = self.narrowed_by_memory(entry, Some(&fact), work)?.unwrap_or(fact);
-        if matches!(fact, Fact::Dismissed(Dismissal::Unfit(_))) && self.has_versions() {
-            work.symptom = Symptom::GivesUp;
-            if let narrowed @ (Fact::Narrowed(_), _) = self.narrowed(entry, work)? {
-                (fact, parts) = narrowed;
-            }
-        }
+        let slow = self.narrowed(entry, work)?;
+        let (fact, parts) = self.narrowed_otherwise(entry, Some(&slow.0), work)?.unwrap_or(slow);
         work.facts.push(fact);
         work.parts = parts;
         Ok(())
@@ -255,8 +249,7 @@ impl Examine for Session {
     fn reduce(&self, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error> {
         self.follow_reference(entry, work)?;
         let fact = self.reduced(entry, work)?;
-        // Quick checks take a script for slow that needs a while to fill the memory.
-        if let Some(narrowed) = self.narrowed_by_memory(entry, fact.as_ref(), work)? {
+        if let Some((narrowed, _)) = self.narrowed_otherwise(entry, fact.as_ref(), work)? {
             work.facts.push(narrowed);
             return Ok(());
         }

@@ -9,7 +9,7 @@ use super::masking::hidden;
 use super::views::List;
 use super::*;
 use crate::defects::oracle::machine::Machine;
-use crate::defects::reports::{Conditions, Evidence, Onset};
+use crate::defects::reports::{Conditions, Culprit, Evidence, Onset};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
@@ -94,6 +94,19 @@ proptest! {
         let numbers: std::collections::BTreeSet<_> = store.defects().filter_map(|cause| cause.number).collect();
         prop_assert_eq!(numbers.len(), 4);
     }
+}
+
+#[test]
+fn a_confirmed_defect_that_is_joined_later_leaves_a_line_that_says_why() {
+    let mut store = of(&[AT, NUMBER]);
+    let (last_good, first_bad, subject) = ("a".to_owned(), "b".to_owned(), Some(String::new()));
+    let culprit = Culprit { last_good, skipped: Vec::new(), first_bad, subject, is_merge: false };
+    for id in [0, 1] {
+        store.note(id, Fact::Bisected(culprit.clone()));
+    }
+    store.group();
+    let list = List::of(&store, None).markdown();
+    assert!(list.contains("Defect 002 is withdrawn: it has the cause of defect 001."), "{list}");
 }
 
 #[test]

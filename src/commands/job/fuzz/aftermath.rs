@@ -5,6 +5,7 @@ use std::path::Path;
 
 use super::earlier::Earlier;
 use super::job_summary;
+use super::news::{self, Pair};
 use crate::commands::job::recorded::recorded;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::store::views::{LIST, Tally};
@@ -12,9 +13,16 @@ use crate::fuzzing::record::format::{Aftermath, Environment, Summary};
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::storage::{RunDirectory, names, read_json};
 
+/// What may fail a job, beside the summary's defects.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Failures {
+    /// New wrong answers, wrong models and crashes of the run's two solvers, and fixed defects that fail again.
+    pub(crate) others: usize,
+    /// New defects and findings in which the target is worse than the reference, and fixed defects that fail again.
+    pub(crate) regressions: usize,
+}
+
 /// Completes a run's summary by its triage and hunt, and writes it. `tally` has the counts if the store has changed since the search.
-/// Returns how many new wrong answers, wrong models and crashes of the run's two solvers its hunt found, plus the fixed defects
-/// that fail again.
 ///
 /// # Errors
 /// When a record cannot be read or written.
@@ -22,7 +30,7 @@ pub(in crate::commands::job) fn recount(
     run: &RunDirectory,
     summary: &mut Summary,
     tally: Option<Tally>,
-) -> anyhow::Result<u64> {
+) -> anyhow::Result<Failures> {
     let (root, mut aftermath) = (run.root(), Aftermath::default());
     if let Some(Tally { defects, candidates, refuted, .. }) = tally {
         (summary.defects, summary.candidates, summary.refuted) = (defects, candidates, refuted);
@@ -31,14 +39,18 @@ pub(in crate::commands::job) fn recount(
         (aftermath.distinct_defects, aftermath.untriaged_defects) = (Some(summary.defects), Some(0));
         aftermath.triage = Some(format!("{}/{LIST}", names::TRIAGE));
     }
-    let (earlier, mut own) = (Earlier::read(root)?, Vec::new());
+    let (earlier, (config, environment)) = (Earlier::read(root)?, recorded(root)?);
+    let solvers =
+        [label(&config.target, "target", &environment)?, label(&config.reference, "reference", &environment)?];
+    let (pair, mut new) = (Pair { target: &solvers[0], reference: &solvers[1] }, Vec::new());
+    let (mut wrong, mut unreduced) = (0, 0);
     if let Some(outcome) = read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT))? {
-        let (config, environment) = recorded(root)?;
-        let solvers =
-            [label(&config.target, "target", &environment)?, label(&config.reference, "reference", &environment)?];
         // The hunt of an older run has findings about helper solvers among the others.
         let is_own = |defect: &&Defect| defect.kind.is_wrong() && defect.solvers.iter().any(|it| solvers.contains(it));
-        own = outcome.defects.iter().filter(is_own).filter(|it| !earlier.has_finding(it)).cloned().collect();
+        let own: Vec<&Defect> = outcome.defects.iter().filter(is_own).collect();
+        wrong = own.iter().filter(|it| !earlier.has_finding(it)).count();
+        unreduced = own.iter().filter(|it| news::is_unreduced(it)).count();
+        new = news::findings(&run.path(names::HUNT), &own, pair, &earlier);
         aftermath.wrong_answers = Some(outcome.wrong_answers() as u64);
         aftermath.other_findings = Some(outcome.other_findings() as u64);
         aftermath.alike_findings = Some(outcome.alike_findings() as u64);
@@ -47,8 +59,13 @@ pub(in crate::commands::job) fn recount(
     }
     summary.aftermath = aftermath;
     run.write(names::SUMMARY, &serde_json::to_vec_pretty(summary)?)?;
-    job_summary::write(run, summary, &own, &earlier)?;
-    Ok((own.len() + earlier.returned().count()) as u64)
+    if summary.defects > 0 {
+        new.extend(news::defects(run, pair)?);
+    }
+    job_summary::write(run, summary, &new, unreduced, &earlier)?;
+    let (regressions, returned) =
+        (new.iter().filter(|it| it.no_regression.is_none()).count(), earlier.returned().count());
+    Ok(Failures { others: wrong + returned, regressions: regressions + returned })
 }
 
 /// What the run's solver in this role is called in the record of a hunt: its name with its version and options.

@@ -5,7 +5,7 @@ use std::num::NonZeroUsize;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use super::aftermath::recount;
+use super::aftermath::{Failures, recount};
 use super::suspects::{judge_suspects, unjudged};
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::triage::{TriageRequest, triaged};
@@ -64,11 +64,15 @@ impl Afterwards<'_> {
     }
 
     /// Triages and hunts as far as there is time, and completes the summary by what came of it, or of what an earlier process did.
-    /// Also answers how many wrong answers, wrong models and crashes of the run's two solvers there are.
     ///
     /// # Errors
     /// When a solver is missing, or results cannot be written; those of the run itself are safe already.
-    pub(super) fn of(&self, root: &Path, report: &Report, interrupt: &Interrupt) -> anyhow::Result<(Summary, u64)> {
+    pub(super) fn of(
+        &self,
+        root: &Path,
+        report: &Report,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<(Summary, Failures)> {
         // No other process is to go on in the directory meanwhile.
         let directory = RunDirectory::open(root)?;
         let mut summary = report.summary.clone();
@@ -77,8 +81,8 @@ impl Afterwards<'_> {
             self.triage_and_hunt(&mut folders, &summary, interrupt)?;
             summary.afterwards_seconds += begun.elapsed().as_secs_f64();
         }
-        let own = recount(&directory, &mut summary, folders.tally())?;
-        Ok((summary, own))
+        let failures = recount(&directory, &mut summary, folders.tally())?;
+        Ok((summary, failures))
     }
 
     /// Lets the run's store advance within the allowance, and writes `triage/`. Without an allowance, it only writes.

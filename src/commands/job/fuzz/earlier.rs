@@ -124,8 +124,17 @@ impl Earlier {
     }
 
     pub(super) fn has_finding(&self, finding: &Defect) -> bool {
+        self.has_like(finding, Likeness::is_like_in_any_version)
+    }
+
+    /// The same, whichever solver was wrong then.
+    pub(super) fn has_finding_in_any_solver(&self, finding: &Defect) -> bool {
+        self.has_like(finding, Likeness::is_like_in_any_solver)
+    }
+
+    fn has_like(&self, finding: &Defect, are_alike: fn(&Likeness, &Likeness) -> bool) -> bool {
         self.findings.iter().any(|(shape, likeness)| match likeness.as_ref().zip(finding.likeness.as_ref()) {
-            Some((known, new)) => known.is_like_in_any_version(new),
+            Some((known, new)) => are_alike(known, new),
             None => *shape == finding.shape,
         })
     }

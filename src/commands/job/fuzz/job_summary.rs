@@ -3,9 +3,7 @@
 use std::fmt::Write;
 
 use super::earlier::Earlier;
-use crate::commands::job::instances::instances_in;
-use crate::defects::hunt::outcome::Defect;
-use crate::defects::store::views::causes_in;
+use super::news::New;
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::Summary;
 use crate::report::junit::{Case, Outcome, junit};
@@ -16,25 +14,16 @@ use crate::support::storage::{RunDirectory, names};
 /// GitHub shows 1 MiB of a job's summary.
 const MOST_SHOWN: usize = 4096;
 
-/// Writes both. `wrong` are the findings that fail the job.
-pub(super) fn write(run: &RunDirectory, summary: &Summary, wrong: &[Defect], earlier: &Earlier) -> anyhow::Result<()> {
-    let (root, mut failures) = (run.root(), Vec::new());
-    let causes = causes_in(&run.path(names::DEFECTS));
-    for defect in if summary.defects > 0 { instances_in(root, false)? } else { Vec::new() } {
-        let cause = defect.name.parse().ok().and_then(|number| causes.get(&number));
-        let stuck = cause
-            .and_then(|it| it.function.as_ref())
-            .map(|name| format!("; stuck in {}", code(name)))
-            .unwrap_or_default();
-        failures.push((
-            format!("defect {}", defect.name),
-            cause.map_or("slow", |it| &it.summary).to_owned() + &stuck,
-            defect.best(),
-        ));
-    }
-    failures.extend(wrong.iter().map(|it| {
-        (format!("finding {}", it.number), plain(&it.because), it.folder(&run.path(names::HUNT)).join(names::REDUCED))
-    }));
+/// Writes both. `news` come in the order in which they are shown, and leave out so many `unreduced` wrong results.
+pub(super) fn write(
+    run: &RunDirectory,
+    summary: &Summary,
+    news: &[New],
+    unreduced: usize,
+    earlier: &Earlier,
+) -> anyhow::Result<()> {
+    let root = run.root();
+    let (regressions, others): (Vec<&New>, Vec<&New>) = news.iter().partition(|it| it.no_regression.is_none());
     let (target, reference, scripts) =
         (plain(&summary.target), plain(&summary.reference), counted(summary.evaluations as usize, "script"));
     let again = match earlier.returned().count() {
@@ -42,23 +31,36 @@ pub(super) fn write(run: &RunDirectory, summary: &Summary, wrong: &[Defect], ear
         count => format!(", {} back", counted(count, "fixed defect")),
     };
     let mut page = format!(
-        "# {}{again}\n\n{target} against {reference}: {scripts}, seed {}, stopped by: {}.\n",
-        counted(failures.len(), "new defect"),
+        "# {}{}{again}\n\n{target} against {reference}: {scripts}, seed {}, stopped by: {}.\n",
+        counted(news.len(), "new defect"),
+        if news.is_empty() { String::new() } else { format!(", {}", counted(regressions.len(), "regression")) },
         summary.seed,
         summary.stop_reason
     );
+    page.extend(unexamined(summary, unreduced));
     if let Some(Reached { code, missed }) = Reached::read(root) {
         let _ = writeln!(page, "\n- {}", plain(&code));
         page.extend(missed.map(|it| format!("- {it}, see `{}`\n", names::CHANGED)));
     }
     let search = if summary.is_final() { Outcome::Passed } else { Outcome::Skipped(summary.stop_reason.clone()) };
     let mut cases = vec![Case { name: "search".to_owned(), outcome: search }];
-    for (name, why, file) in failures {
-        let script = std::fs::read_to_string(&file).ok().filter(|text| text.len() <= MOST_SHOWN).unwrap_or_default();
-        let script = format!("; {}\n{script}", file.strip_prefix(root).unwrap_or(&file).display());
-        let _ = write!(page, "\n## New {name}: {why}\n\n{}", fenced("smt2", &script));
-        cases.push(Case { name, outcome: Outcome::Failed { why, text: script } });
+    let place = |new: &New| new.script.strip_prefix(root).unwrap_or(&new.script).display().to_string();
+    let text = |new: &New| {
+        let script = std::fs::read_to_string(&new.script).ok().filter(|text| text.len() <= MOST_SHOWN);
+        format!("; {}\n{}", place(new), script.unwrap_or_default())
+    };
+    for new in &regressions {
+        let _ = write!(page, "\n## New {}: {}\n\n{}", new.name, new.why, fenced("smt2", &text(new)));
     }
+    page += if others.is_empty() { "" } else { "\n## Not regressions\n\n" };
+    for new @ New { name, why, no_regression, .. } in others {
+        let _ =
+            writeln!(page, "- {name}, because {}: {why} ({})", no_regression.unwrap_or_default(), code(&place(new)));
+    }
+    cases.extend(
+        news.iter()
+            .map(|it| Case { name: it.name.clone(), outcome: Outcome::Failed { why: it.why.clone(), text: text(it) } }),
+    );
     page += if earlier.defects.is_empty() { "" } else { "\n## Known defects\n\n" };
     for (name, known) in &earlier.defects {
         let (state, outcome) = match (known.fixed, known.returned) {
@@ -71,4 +73,17 @@ pub(super) fn write(run: &RunDirectory, summary: &Summary, wrong: &[Defect], ear
     }
     run.write("summary.md", page.as_bytes())?;
     Ok(run.write("junit.xml", junit("fuzz", &cases).as_bytes())?)
+}
+
+/// One line on what the run has not listed.
+fn unexamined(summary: &Summary, unreduced: usize) -> Option<String> {
+    let counts = [
+        (unreduced as u64, "unreduced wrong result"),
+        (summary.refuted, "dismissed candidate"),
+        (summary.candidates, "further candidate"),
+        (summary.aftermath.unjudged_suspects.unwrap_or(0), "unchecked answer"),
+    ];
+    let some = counts.into_iter().filter(|(count, _)| *count > 0);
+    let words: Vec<String> = some.map(|(count, thing)| counted(count as usize, thing)).collect();
+    (!words.is_empty()).then(|| format!("Not listed: {}.\n", words.join(", ")))
 }

@@ -1,5 +1,6 @@
 //! The user's seed files, as a campaign wants them.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use anyhow::Context;
@@ -28,13 +29,18 @@ pub(super) fn read(folder: &Path, fragment: &Fragment, console: &Console) -> any
     let files = scripts_at(folder).with_context(|| format!("cannot read the seeds in {}", folder.display()))?;
     anyhow::ensure!(!files.is_empty(), "there are no seeds in {}: no file ends in .smt2", folder.display());
     let (mut seeds, mut skipped) = (Vec::new(), Vec::new());
+    let mut taken = BTreeSet::new();
     for path in &files {
-        let name = name_of(path, folder);
+        let mut name = name_of(path, folder);
+        // `a/b.smt2` and `a--b.smt2` may both be there.
+        while !taken.insert(name.clone()) {
+            name.insert(0, '_');
+        }
         match seed(path, fragment) {
             Ok(script) => seeds.push((name, script)),
             Err(reason) => {
                 tracing::info!(file = name, reason = format!("{reason:#}"), "not a seed");
-                skipped.push(format!("{} is not used as a seed: {reason:#}", name.replace("%2F", "/")));
+                skipped.push(format!("{} is not used as a seed: {reason:#}", shown(path, folder).display()));
             }
         }
     }
@@ -49,15 +55,20 @@ pub(super) fn read(folder: &Path, fragment: &Fragment, console: &Console) -> any
     Ok(seeds)
 }
 
-/// The name of a seed's file in the record. Scripts of one name in two subfolders get two names.
-fn name_of(path: &Path, folder: &Path) -> String {
+/// A seed's path below the folder.
+fn shown<'a>(path: &'a Path, folder: &Path) -> &'a Path {
     let below = path.strip_prefix(folder).ok().filter(|rest| !rest.as_os_str().is_empty());
     let name = below.unwrap_or(Path::new(path.file_name().unwrap_or_default()));
-    let name = if input::is_standard_input(path) { Path::new("standard-input") } else { name };
+    if input::is_standard_input(path) { Path::new("standard-input") } else { name }
+}
+
+/// The name of a seed's file in the record. Scripts of one name in two subfolders get two names.
+fn name_of(path: &Path, folder: &Path) -> String {
+    let name = shown(path, folder);
     // `a.smt` and `a.smt2` may lie in one folder.
-    let has_other_ending = below.is_some() && name.extension().is_none_or(|it| it != "smt2");
+    let has_other_ending = path != folder && name.extension().is_none_or(|it| it != "smt2");
     let name = if has_other_ending { name.with_added_extension("smt2") } else { name.with_extension("smt2") };
-    name.to_string_lossy().replace('/', "%2F")
+    name.to_string_lossy().replace('/', "--")
 }
 
 fn seed(path: &Path, fragment: &Fragment) -> anyhow::Result<Script> {

@@ -241,7 +241,7 @@ mod tests {
 
     fn fuzzed(summary: &Summary, root: &Path, is_interrupted: bool) -> Fuzzed {
         let (summary, root) = (summary.clone(), root.to_owned());
-        Fuzzed { summary, root, replayed: None, is_interrupted, other_failures: 0 }
+        Fuzzed { summary, root, replayed: None, is_interrupted, failures: super::super::aftermath::Failures::default() }
     }
 
     fn text(summary: &Summary, is_interrupted: bool) -> String {

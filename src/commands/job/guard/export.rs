@@ -6,12 +6,13 @@ use std::path::PathBuf;
 
 use super::suite::Suite;
 use crate::commands::job::place::new_folder;
-use crate::commands::job::solvers::installed_verifiers;
+use crate::commands::job::solvers::{installed_verifiers, provided};
 use crate::defects::guard::export::Format;
 use crate::defects::oracle::each_query::Judge;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::provision::Cache;
+use crate::solvers::solver::profile::SolverSpec;
+use crate::solvers::solver::provision::{Cache, find};
 use crate::support::number::counted;
 use crate::support::stderr::say;
 use crate::support::storage::write_atomically;
@@ -20,13 +21,19 @@ use crate::support::storage::write_atomically;
 #[command(after_help = "\
 Examples:
   mulstringfuzz export nights/1 --format z3 --out new-tests
-  mulstringfuzz export runs/cvc5/defects/002 --format cvc5 --out new-tests")]
+  mulstringfuzz export slow.smt2 --format cvc5 --reference cvc5@1.3.2 --target cvc5@1.4.2 --out new-tests")]
 pub(crate) struct Export {
     #[command(flatten)]
     suite: Suite,
     /// The test suite to write for
     #[arg(long, value_enum)]
     format: Format,
+    /// A good version of the suite's solver. Each test allows ten times its work [default: the defect's reference]
+    #[arg(long, value_name = "SOLVER")]
+    reference: Option<SolverSpec>,
+    /// A bad version: a test that it passes gets a warning [default: the defect's target]
+    #[arg(long, value_name = "SOLVER")]
+    target: Option<SolverSpec>,
     /// A new folder for the tests
     #[arg(long, short, value_name = "DIR")]
     out: PathBuf,
@@ -35,11 +42,19 @@ pub(crate) struct Export {
 impl Export {
     pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
         let tests = self.suite.tests(false, &[], interrupt)?;
-        let verifiers: Vec<_> =
-            installed_verifiers(&self.suite.profiles()?, &Cache::locate()?).map(InstalledProver::new).collect();
+        let (profiles, cache) = (self.suite.profiles()?, Cache::locate()?);
+        let verifiers: Vec<_> = installed_verifiers(&profiles, &cache).map(InstalledProver::new).collect();
         let provers: Vec<&dyn Prover> = verifiers.iter().map(|it| it as &dyn Prover).collect();
         let suite = if self.format == Format::Z3 { "z3" } else { "cvc5" };
         let own = verifiers.iter().find(|it| it.solver().spec.name == suite);
+        for named in self.reference.iter().chain(&self.target) {
+            let is_own = provided(named, &profiles, interrupt)?.profile.family().starts_with(suite);
+            anyhow::ensure!(is_own, "{named} is no version of {suite}, whose suite --format names");
+        }
+        let version = |named: Option<&SolverSpec>, recorded: Option<&SolverSpec>| {
+            let solver = find(named.or(recorded)?, &profiles, &cache).ok()?;
+            solver.profile.family().starts_with(suite).then(|| InstalledProver::new(solver))
+        };
         new_folder(&self.out)?;
         let mut names = BTreeSet::new();
         for test in &tests {
@@ -65,6 +80,16 @@ impl Export {
                 continue;
             };
             let name = test.exported_name();
+            let limited = version(self.reference.as_ref(), test.answered_by.as_ref())
+                .map_or(Ok(None), |good| test.with_work_limit(&good, &answers, interrupt))?;
+            let test = limited.as_ref().unwrap_or(test);
+            if let Some(bad) = version(self.target.as_ref(), test.found_in.as_ref())
+                && test.passes_in_suite(&bad, &answers, interrupt)?
+            {
+                let hint =
+                    if limited.is_some() { "" } else { "; a good version as --reference gives it a limit on the work" };
+                say!("warning: {} passes the test of {}, which therefore guards nothing{hint}", bad.name(), test.name);
+            }
             for (ending, text) in test.exported(self.format, &answers)? {
                 write_atomically(&self.out.join(format!("{name}.{ending}")), text.as_bytes())?;
             }

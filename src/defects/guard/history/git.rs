@@ -1,6 +1,7 @@
 //! Calls of git and of other tools in a repository.
 
 use std::collections::BTreeSet;
+use std::ops::Bound;
 use std::path::Path;
 
 use anyhow::{Context, ensure};
@@ -16,6 +17,7 @@ const GIT_VARIABLES: [&str; 3] = ["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE"];
 
 /// The good commit, and those after it on the first-parent line of the bad one.
 pub(super) fn range(repo: &Path, ends: Ends<'_>, interrupt: &Interrupt) -> anyhow::Result<Vec<Revision>> {
+    check_whole(repo, interrupt)?;
     let [good, bad] = [ends.good, ends.bad].map(|end| {
         git(repo, &["rev-parse", "--verify", "--end-of-options", &format!("{end}^{{commit}}")], interrupt)
             .with_context(|| format!("{end} is not a commit of {}", repo.display()))
@@ -32,7 +34,7 @@ pub(super) fn range(repo: &Path, ends: Ends<'_>, interrupt: &Interrupt) -> anyho
                 "--first-parent",
                 "--reverse",
                 "--abbrev=12",
-                "--format=%h %s",
+                "--format=%h%x09%p%x09%s",
                 range,
                 "--",
             ],
@@ -44,10 +46,30 @@ pub(super) fn range(repo: &Path, ends: Ends<'_>, interrupt: &Interrupt) -> anyho
     let later = git(repo, &["rev-list", "--ancestry-path", &format!("{good}..{bad}")], interrupt)?;
     let later: BTreeSet<&str> = later.lines().chain([good.as_str()]).collect();
     // An abbreviated name sorts just before the whole one.
-    let descends = |name| later.range::<&str, _>(name..).next().is_some_and(|it| it.starts_with(name));
-    let commits =
-        lines.lines().map(|line| line.split_once(' ').unwrap_or((line, ""))).filter(|&(name, _)| descends(name));
-    Ok(commits.map(|(name, subject)| Revision { name: name.to_owned(), subject: Some(subject.to_owned()) }).collect())
+    let descends = |name: &str| {
+        later.range::<str, _>((Bound::Included(name), Bound::Unbounded)).next().is_some_and(|it| it.starts_with(name))
+    };
+    let revision = |line: &str| {
+        let mut fields = line.splitn(3, '\t');
+        let (name, parents, subject) = (fields.next()?, fields.next().unwrap_or(""), fields.next().unwrap_or(""));
+        Some(Revision { name: name.to_owned(), subject: Some(subject.to_owned()), is_merge: parents.contains(' ') })
+    };
+    Ok(lines.lines().filter_map(revision).filter(|it| descends(&it.name)).collect())
+}
+
+/// Our clone borrows the objects of the repository, so that must have them all.
+fn check_whole(repo: &Path, interrupt: &Interrupt) -> anyhow::Result<()> {
+    ensure!(
+        git(repo, &["rev-parse", "--is-shallow-repository"], interrupt)? != "true",
+        "{} is a shallow clone, which lacks older commits: run `git fetch --unshallow` in it",
+        repo.display()
+    );
+    ensure!(
+        git(repo, &["config", "--get-regexp", r"^remote\..*\.promisor$", "true"], interrupt).is_err(),
+        "{} is a partial clone, which lacks the files of older commits: run `git clone` again without --filter",
+        repo.display()
+    );
+    Ok(())
 }
 
 pub(super) fn git(folder: &Path, arguments: &[&str], interrupt: &Interrupt) -> anyhow::Result<String> {

@@ -48,7 +48,10 @@ impl<'a> Releases<'a> {
             provide(end)?;
         }
         Ok(Releases {
-            revisions: solvers.iter().map(|it| Revision { name: it.to_string(), subject: None }).collect(),
+            revisions: solvers
+                .iter()
+                .map(|it| Revision { name: it.to_string(), subject: None, is_merge: false })
+                .collect(),
             solvers,
             provide,
         })

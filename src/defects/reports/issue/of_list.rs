@@ -3,9 +3,12 @@
 use std::fmt::Write;
 
 use super::Issue;
-use crate::defects::reports::{DefectReport, List};
+use crate::defects::reports::{DefectReport, Evidence, List};
 use crate::support::markdown::{cell, plain};
 use crate::support::number::counted;
+
+/// GitHub refuses an issue of more than 65,536 characters.
+const MOST_BYTES: usize = 65_000;
 
 struct Text {
     markdown: String,
@@ -33,7 +36,7 @@ impl List {
         let mut table = format!(
             "{target}: {defects}{origin}\n\n| defect | regression | cause | stuck in |\n| --- | --- | --- | --- |\n"
         );
-        let mut sections = String::new();
+        let mut sections = Vec::new();
         for (defect @ DefectReport { number, cause, .. }, Text { markdown, is_regression }) in &texts {
             let otherwise = if defect.is_unstable_in_both() { "unstable in both" } else { "not known" };
             let regression = if *is_regression { "yes" } else { otherwise };
@@ -43,9 +46,9 @@ impl List {
                 cell(&cause.summary),
                 cause.function_cell()
             );
-            let _ = writeln!(sections, "\n## {number:03}: {}", markdown.trim_end());
+            sections.push(format!("\n## {number:03}: {}\n", markdown.trim_end()));
         }
-        (!texts.is_empty()).then(|| table + &sections)
+        (!texts.is_empty()).then(|| fitted(table, &sections))
     }
 
     fn text(&self, defect: &DefectReport) -> Option<Text> {
@@ -58,6 +61,7 @@ impl List {
             found_bytes: found_bytes.map(|printed| if printed.min(file) > reduced { file } else { printed }),
             is_reduced: defect.members.first().is_some_and(|member| member.reduced.is_some() && !member.unfinished),
             is_fuzzed: defect.is_fuzzed,
+            fails_in_safe_mode: defect.cause.fails_in_safe_mode,
             confirmed: defect.confirmed.as_ref()?,
             machine: &self.target.machine,
             family: &self.target.family,
@@ -69,8 +73,47 @@ impl List {
         if let Some(onset) = &defect.cause.onset {
             history.add(onset);
         }
-        let markdown = issue.markdown(&history) + "\n### Cause\n\n" + &defect.cause.explanation();
+        let spelling = match &defect.evidence {
+            Some(Evidence::Inputs(it)) if it.for_reference.text != it.for_target.text => {
+                format!("\n{} was given the script in its own spelling.\n", plain(&issue.confirmed.reference))
+            }
+            _ => String::new(),
+        };
+        let markdown = issue.markdown(&history) + &spelling + "\n### Cause\n\n" + &defect.cause.explanation();
         let is_bisected = defect.cause.culprit.is_some() && defect.comparison.as_ref().is_none_or(|it| it.significant);
         Some(Text { markdown, is_regression: history.is_regression() || is_bisected })
+    }
+}
+
+/// The table with as many sections as an issue holds.
+fn fitted(mut text: String, sections: &[String]) -> String {
+    let last_line = |count| {
+        format!(
+            "\nAn issue has no room for {}. Each has an `issue.md` in its folder.\n",
+            counted(count, "further defect")
+        )
+    };
+    if text.len() > MOST_BYTES {
+        text.truncate(text[..text.floor_char_boundary(MOST_BYTES)].rfind('\n').map_or(0, |end| end + 1));
+        return text + &last_line(sections.len());
+    }
+    for (done, section) in sections.iter().enumerate() {
+        if text.len() + section.len() > MOST_BYTES {
+            return text + &last_line(sections.len() - done);
+        }
+        text += section;
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_issue_is_never_too_long_for_github_and_says_what_it_lacks() {
+        let text = fitted("table\n".to_owned(), &vec!["x".repeat(20_000); 5]);
+        assert!(text.len() < 65_536 && text.contains("no room for 2 further defects"));
+        assert!(fitted("row\n".repeat(20_000), &[String::new()]).len() < 65_536);
     }
 }

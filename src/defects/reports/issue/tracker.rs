@@ -24,10 +24,12 @@ impl Issue<'_> {
         writeln!(out, "{}\n\n**Describe the bug**\n{}\n", self.title(), self.description())?;
         writeln!(out, "{}\n\n{}\n", self.input(), self.measurements())?;
         writeln!(out, "Expected: {}\n\n{history}\n\n{}\n", self.expected(), self.context())?;
-        // Only a fuzzer's report must say that, and older versions have no safe mode.
         if self.is_fuzzed {
-            let not = if self.command().contains(SAFE_MODE) { "" } else { "not " };
-            writeln!(out, "A fuzzer found this ([guidelines]({FUZZING_CVC5})). It was {not}confirmed in safe mode.\n")?;
+            writeln!(out, "A fuzzer found this ([guidelines]({FUZZING_CVC5})).\n")?;
+        }
+        if let Some(fails) = self.fails_in_safe_mode {
+            let shows = if fails { "also shows" } else { "does not show" };
+            writeln!(out, "In one run it {shows} with `{SAFE_MODE}`.\n")?;
         }
         writeln!(out, "**Command line arguments**: {}", self.command())?;
         writeln!(out, "**cvc5 version/commit**: {}", self.version())?;
@@ -104,7 +106,9 @@ mod tests {
 
         Reduced from 443 bytes.
 
-        A fuzzer found this ([guidelines](https://github.com/cvc5/cvc5/wiki/Fuzzing-cvc5)). It was not confirmed in safe mode.
+        A fuzzer found this ([guidelines](https://github.com/cvc5/cvc5/wiki/Fuzzing-cvc5)).
+
+        In one run it does not show with `--safe-mode=safe`.
 
         **Command line arguments**: `cv instance.smt2`
         **cvc5 version/commit**: 1.4.2

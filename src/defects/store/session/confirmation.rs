@@ -35,10 +35,10 @@ impl Session {
         } else {
             (self.first_limits(), self.short_limit())
         };
-        let confirm = |target: &dyn Prover, is_safe: bool| {
-            let is_of_mode = |run: &&RunRow| run.solver != target.name() || run.command.contains(SAFE_MODE) == is_safe;
-            let known: Vec<RunRow> = runs.known.iter().filter(is_of_mode).cloned().collect();
-            Confirmation { target, reference, verifiers: &verifiers, settings, pool: &self.pool }.confirm_with(
+        // A release confirmed in safe mode too, and its store has those runs.
+        let known: Vec<RunRow> = runs.known.iter().filter(|run| !run.command.contains(SAFE_MODE)).cloned().collect();
+        Confirmation { target: &self.target, reference, verifiers: &verifiers, settings, pool: &self.pool }
+            .confirm_with(
                 script,
                 PerScript {
                     seeds: seed_limit,
@@ -49,15 +49,6 @@ impl Session {
                 runs.on_run,
                 interrupt,
             )
-        };
-        // The target as the user runs it comes first: safe mode alone may be what makes a script slow.
-        match (confirm(&self.target, false)?, self.target.in_safe_mode()) {
-            (Verdict::Confirmed(usual), Some(safe)) => Ok(match confirm(safe.as_ref(), true)? {
-                Verdict::Confirmed(safe) if safe.failing == usual.failing => Verdict::Confirmed(safe),
-                _ => Verdict::Confirmed(usual),
-            }),
-            (verdict, _) => Ok(verdict),
-        }
     }
 
     /// The most CPU time that the reference may take. A search finds enough scripts on which it is quick, but a user has one.

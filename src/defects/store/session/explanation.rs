@@ -3,13 +3,30 @@
 use super::Session;
 use crate::defects::explain::{WhereTime, are_versions, variants};
 use crate::defects::matrix::{Matrix, Measure, Subject, Verdict};
-use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::candidate::MUCH_MEMORY;
+use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::reduce::property::Symptom;
 use crate::defects::store::entry::Entry;
 use crate::defects::store::event::Explained;
 use crate::defects::store::examine::{Error, Work};
+use crate::solvers::evaluate::runtime::ran_out;
+use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::Solver;
 
 impl Session {
+    /// Safe mode takes other procedures, so all other runs are made without it.
+    fn fails_in_safe_mode(&self, entry: &Entry, work: &Work<'_>) -> Result<Option<bool>, Error> {
+        let Some(safe) = self.target.in_safe_mode() else { return Ok(None) };
+        let (limit, script) = (self.limits.search_limit, entry.reported());
+        let timed = safe.ask(&Question { script, seed: None, limit, check_model: false }, work.interrupt)?.timed;
+        work.meter.add(&timed, false);
+        Ok(Some(match work.symptom {
+            Symptom::Time => ran_out(&timed, limit),
+            Symptom::GivesUp => matches!(timed.answer, Answer::Unknown(_)),
+            Symptom::Memory => timed.peak_memory_bytes >= MUCH_MEMORY,
+        }))
+    }
+
     pub(super) fn explain(&self, entry: &Entry, work: &Work<'_>) -> Result<Explained, Error> {
         let (Session { target, pool, .. }, Work { meter, interrupt, .. }) = (self, work);
         let (script, limit) = (entry.reported(), self.limits.search_limit);
@@ -17,6 +34,7 @@ impl Session {
         if explained.variants.is_empty() {
             explained.variants = variants::run(script, target, self.short_limit(), pool, interrupt)?;
             explained.cures = self.cures(entry, work)?;
+            explained.fails_in_safe_mode = self.fails_in_safe_mode(entry, work)?;
             explained.limit_seconds = self.short_limit().as_secs_f64();
             explained.variants.iter().for_each(|variant| meter.add(&variant.timed, false));
         }

@@ -71,21 +71,25 @@ impl Session {
         Ok((Fact::Narrowed(Box::new(narrowed.0)), narrowed.1))
     }
 
-    /// The narrowed form of a user's script that is not slow, if the target takes much memory for it.
-    pub(super) fn narrowed_by_memory(
+    /// The narrowed form of a script that turned out not to be slow, if the target fails on it in another way. Quick checks take
+    /// for slow what needs a while to give up or to fill the memory, above all on a busy machine.
+    pub(super) fn narrowed_otherwise(
         &self,
         entry: &Entry,
         fact: Option<&Fact>,
         work: &mut Work<'_>,
-    ) -> Result<Option<Fact>, OracleError> {
-        let is_unfit = matches!(fact, Some(Fact::Dismissed(Dismissal::Unfit(_))));
-        if !self.has_users_scripts || work.symptom == Symptom::Memory || !is_unfit {
+    ) -> Result<Option<(Fact, Vec<Script>)>, OracleError> {
+        if work.symptom != Symptom::Time || !matches!(fact, Some(Fact::Dismissed(Dismissal::Unfit(_)))) {
             return Ok(None);
         }
-        let before = std::mem::replace(&mut work.symptom, Symptom::Memory);
-        let (narrowed, _) = self.narrowed(entry, work)?;
-        work.symptom = before;
-        Ok(matches!(narrowed, Fact::Narrowed(_)).then_some(narrowed))
+        let others = [(Symptom::Memory, self.has_users_scripts), (Symptom::GivesUp, self.has_versions())];
+        for (symptom, _) in others.into_iter().filter(|(_, counts)| *counts) {
+            work.symptom = symptom;
+            if let narrowed @ (Fact::Narrowed(_), _) = self.narrowed(entry, work)? {
+                return Ok(Some(narrowed));
+            }
+        }
+        Ok(None)
     }
 
     /// The candidate in normal form and without the known patterns, as far as it stays slow.

@@ -1,6 +1,6 @@
 //! Makes the list of defects, and the report of each, from the store.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::defects::explain::Location;
 use crate::defects::explain::variants::certain_logic;
@@ -29,6 +29,7 @@ impl List {
         // The number of a cause is settled when it is confirmed.
         let unnumbered = defects.iter_mut().filter(|defect| defect.number == 0);
         unnumbered.zip(store.last_number() as usize + 1..).for_each(|(defect, number)| defect.number = number);
+        tell_apart(&mut defects);
         let listed: BTreeSet<usize> = defects.iter().flat_map(|it| &it.ids).map(|&id| store.whole(id)).collect();
         let wholes =
             || store.entries.iter().enumerate().filter(|(_, it)| !it.found.is_known && it.found.part_of.is_none());
@@ -41,6 +42,7 @@ impl List {
         List {
             program: env!("CARGO_PKG_VERSION"),
             instances: wholes().count(),
+            withdrawn: withdrawn(store, &defects),
             defects,
             dropped: wholes().filter(|(id, _)| !listed.contains(id)).map(dropped).collect(),
             stopped,
@@ -55,6 +57,32 @@ impl List {
             },
         }
     }
+}
+
+/// Names a further function of each defect that is stuck in the same one as others.
+fn tell_apart(defects: &mut [DefectReport]) {
+    let own = |defect: &DefectReport| {
+        let function = defect.cause.function.as_ref()?;
+        let alike =
+            defects.iter().filter(|it| it.number != defect.number && it.cause.function.as_ref() == Some(function));
+        let others: Vec<&Location> = alike.filter_map(|it| it.cause.location.as_ref()).collect();
+        defect.cause.location.as_ref()?.function_unlike(&others).filter(|it| it != function)
+    };
+    let functions: Vec<_> = defects.iter().map(own).collect();
+    defects.iter_mut().zip(functions).for_each(|(defect, function)| defect.cause.own_function = function);
+}
+
+/// What became of each defect that was confirmed under a number which the list no longer has.
+fn withdrawn(store: &Store, defects: &[DefectReport]) -> BTreeMap<u32, String> {
+    let numbered = store.entries.iter().enumerate().filter_map(|(id, entry)| Some((entry.number?, id)));
+    let gone = numbered.filter(|(number, _)| defects.iter().all(|it| it.number != *number as usize));
+    let why = |id: usize| match store.grouping.cause_of(id).filter(|it| is_listed(store, it)).and_then(|it| it.number) {
+        Some(other) => format!("it has the cause of defect {other:03}"),
+        None => {
+            why_dropped(store, id).map_or_else(|| "its cause is no longer confirmed".to_owned(), |it| it.to_string())
+        }
+    };
+    gone.map(|(number, id)| (number, why(id))).collect()
 }
 
 /// A cause whose witnesses are all refuted is not listed, unless solvers contradict each other on it.
@@ -92,7 +120,7 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
     let ids: Vec<usize> = links.iter().map(|&(id, _)| id).collect();
     let judged = best.judged.as_deref();
     let evidence = judged.and_then(|judged| judged.evidence());
-    let Explained { variants, cures, comparison, limit_seconds, versions, where_time_goes, growth } =
+    let Explained { variants, cures, fails_in_safe_mode, comparison, limit_seconds, versions, where_time_goes, growth } =
         best.explained.as_deref().cloned().unwrap_or_default();
     let other_versions = versions.iter().flat_map(Matrix::releases).map(|it| Release::total(&it)).sum();
     let learned = cause.witnesses.iter().filter_map(|&(id, _)| store.entries[id].pattern.as_ref());
@@ -116,6 +144,8 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
         culprit: ids.iter().find_map(|&id| store.entries[id].culprit.clone()),
         onset: best.signature().and_then(|it| it.onset.clone()).filter(|_| is_reported_as_reduced),
         function: best.location.as_ref().and_then(|location| location.function()).map(str::to_owned),
+        own_function: None,
+        fails_in_safe_mode,
         joined: links.into_iter().map(|(_, link)| cause.joined(link)).collect(),
         location: best.location.as_deref().cloned(),
     };

@@ -99,7 +99,9 @@ const KILLED_IN_SHELL: Exit = Exit::Code(128 + libc::SIGKILL);
 impl Usage {
     /// The limit that ended the run without our doing, if one did.
     pub(super) fn limit_reached(&self, limits: &Limits) -> Option<Stopped> {
-        let peak = self.peak_memory_bytes.max(self.peak_address_space) as f64;
+        // Only the address space of a sanitizer's process can be beyond the limit.
+        let address_space = Some(self.peak_address_space).filter(|it| *it <= limits.memory_bytes);
+        let peak = self.peak_memory_bytes.max(address_space.unwrap_or(0)) as f64;
         let for_memory = peak >= MEMORY_OUT_SHARE * memory_bytes(limits) as f64;
         match self.exit {
             Exit::Code(0) => None,

@@ -59,6 +59,8 @@ pub(crate) enum NotServed {
     Timer,
     #[error("it does not stop where it reads a script")]
     Ended,
+    #[error("it is built with a sanitizer")]
+    Sanitized,
     #[error("interrupted")]
     Interrupted,
     #[error("{0}")]
@@ -113,6 +115,9 @@ impl Server {
         preamble: &str,
         interrupt: &Interrupt,
     ) -> Result<Self, NotServed> {
+        if super::is_sanitized(&command.program) {
+            return Err(NotServed::Sanitized);
+        }
         let mut scratch = Scratch::new().map_err(io::Error::other)?;
         scratch.write(SCRIPT, preamble.as_bytes()).map_err(io::Error::other)?;
         let pair = socketpair(AddressFamily::Unix, SockType::SeqPacket, None, SockFlag::SOCK_CLOEXEC);

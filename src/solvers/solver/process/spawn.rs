@@ -20,6 +20,7 @@ use nix::unistd::{Pid, pipe2};
 use super::brand::Brand;
 use super::cgroup::Cgroup;
 use super::clone::clone;
+use super::sanitizer;
 use super::shortage::patiently;
 use super::{Command, Limits, Observer, ProcessError};
 
@@ -65,12 +66,15 @@ struct Plan {
     failure: AtomicI32,
 }
 
+/// More than any process can reserve. It is not `u64::MAX`, which marks our own tools.
+const SANITIZED_ADDRESS_SPACE: u64 = 1 << 62;
+
 /// Starts `command` in a new process group and in `cgroup`, and has it bear `brand`.
 ///
 /// # Errors
 /// When it cannot be started; `exec` failures are reported here, not by the child.
 pub(super) fn spawn(
-    command: Command,
+    mut command: Command,
     limits: &Limits,
     brand: Option<Brand>,
     cgroup: Option<&Cgroup>,
@@ -82,12 +86,19 @@ pub(super) fn spawn(
     if let Some((number, _)) = command.inherited.iter().find(|(number, _)| *number < 3) {
         return Err(invalid(format!("descriptor {number} is reserved")));
     }
+    // The watcher still limits the resident memory.
+    let mut limits = *limits;
+    if limits.memory_bytes != u64::MAX && sanitizer::is_sanitized(&program) {
+        limits.memory_bytes = SANITIZED_ADDRESS_SPACE;
+        let (name, value) = sanitizer::OPTIONS;
+        command.environment.insert(0, (name.into(), std::env::var_os(name).unwrap_or_else(|| value.into())));
+    }
     let texts = Texts::new(&command).map_err(&invalid)?;
     let (null, [(stdout, stdout_child), (stderr, stderr_child)]) = patiently(streams).map_err(failed)?;
     let mut descriptors = vec![(null.as_raw_fd(), 0), (stdout_child.as_raw_fd(), 1), (stderr_child.as_raw_fd(), 2)];
     descriptors.extend(command.inherited.iter().map(|(number, descriptor)| (descriptor.as_raw_fd(), *number)));
     for attempt in 1.. {
-        match start(&texts, descriptors.clone(), limits, brand, cgroup) {
+        match start(&texts, descriptors.clone(), &limits, brand, cgroup) {
             Ok((pid, pidfd)) => return Ok(Child { pid, pidfd, stdout, stderr, observer: command.observer }),
             // The executable has just been written, and a child that another thread is starting still holds it open.
             Err(error) if error.raw_os_error() == Some(libc::ETXTBSY) && attempt < BUSY_ATTEMPTS => {

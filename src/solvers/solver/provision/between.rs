@@ -1,4 +1,4 @@
-//! The releases between two versions of a solver that the cache has.
+//! The releases of a solver that the cache has.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -13,13 +13,28 @@ pub(crate) fn installed_between(older: &Solver, newer: &Solver, profiles: &Profi
     let are_alike = older.profile.family() == newer.profile.family() && older.spec.options == newer.spec.options;
     let named = [&older.spec, &newer.spec].into_iter().find(|spec| are_alike && !spec.is_path());
     let Some(spec) = named else { return Vec::new() };
-    // A folder is named PACKAGE-RELEASE. `find` says whether a release is one of this solver.
-    let mut versions = BTreeSet::<Version>::new();
+    let versions = versions(cache).into_iter().filter(|version| older.version < *version && *version < newer.version);
+    versions.filter_map(|version| at(version, spec, profiles, cache)).collect()
+}
+
+/// The solver as it is named. If that is not installed and names no version, the newest one that is.
+pub(crate) fn find_any(spec: &SolverSpec, profiles: &Profiles, cache: &Cache) -> Option<Solver> {
+    find(spec, profiles, cache).ok().or_else(|| {
+        let versions = spec.version.is_none().then(|| versions(cache))?;
+        versions.into_iter().rev().find_map(|version| at(version, spec, profiles, cache))
+    })
+}
+
+fn at(version: Version, spec: &SolverSpec, profiles: &Profiles, cache: &Cache) -> Option<Solver> {
+    find(&SolverSpec { version: Some(version), ..spec.clone() }, profiles, cache).ok()
+}
+
+/// Those of all solvers. A folder is named PACKAGE-RELEASE.
+fn versions(cache: &Cache) -> BTreeSet<Version> {
+    let mut versions = BTreeSet::new();
     for folder in fs::read_dir(cache.folder().join("packages")).into_iter().flatten().flatten() {
         let name = folder.file_name().to_string_lossy().into_owned();
         versions.extend(name.split('-').filter_map(Version::find_in).map(|release| version_of(&release)));
     }
-    let versions = versions.into_iter().filter(|version| older.version < *version && *version < newer.version);
-    let specs = versions.map(|version| SolverSpec { version: Some(version), ..spec.clone() });
-    specs.filter_map(|spec| find(&spec, profiles, cache).ok()).collect()
+    versions
 }

@@ -68,7 +68,11 @@ pub(super) fn download_and_unpack(setup: &Setup<'_>, packages: &[String], folder
             "-oDir::Cache::srcpkgcache=".to_owned(),
         ];
         run(&private, &["update".to_owned()])?;
-        run(&private, &download)?;
+        for package in packages {
+            let get = |name: String| run(&private, &["download".to_owned(), name]);
+            // Debian 13 and Ubuntu 24.04 renamed many libraries, and `download` follows no provided name.
+            get(package.clone()).or_else(|error| get(format!("{package}t64")).map_err(|_| error))?;
+        }
     }
     for file in record::files(downloads.path()) {
         check_hash(setup, &file.file_name().unwrap_or_default().display().to_string(), None, &hash_file(&file)?)?;

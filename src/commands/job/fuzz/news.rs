@@ -1,0 +1,148 @@
+//! What a run has found that no earlier one had, each cause once, and whether the target is worse than the reference in it.
+
+use std::path::{Path, PathBuf};
+
+use serde::Deserialize;
+
+use super::earlier::Earlier;
+use crate::commands::job::instances::instances_in;
+use crate::defects::hunt::outcome::{BUDGET_USED_UP, Defect};
+use crate::defects::oracle::comparison::Comparison;
+use crate::defects::oracle::correctness::Kind;
+use crate::defects::oracle::performance::Confirmed;
+use crate::defects::reports::CauseReport;
+use crate::defects::reports::severity::Severity;
+use crate::defects::store::views::REPORT_JSON;
+use crate::support::markdown::plain;
+use crate::support::storage::{RunDirectory, names, read_json};
+
+/// A new defect or finding.
+pub(super) struct New {
+    pub(super) name: String,
+    /// Its cause, as Markdown.
+    pub(super) why: String,
+    pub(super) script: PathBuf,
+    /// `None` of a regression.
+    pub(super) no_regression: Option<&'static str>,
+}
+
+/// The labels of a run's solvers.
+#[derive(Clone, Copy)]
+pub(super) struct Pair<'a> {
+    pub(super) target: &'a str,
+    pub(super) reference: &'a str,
+}
+
+/// What is needed of a defect's report. A folder of format 1 or 2 has none of it.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Report {
+    cause: Option<CauseReport>,
+    comparison: Option<Comparison>,
+    confirmed: Option<Confirmed>,
+    severity: Option<Severity>,
+}
+
+/// The confirmed defects, the slowest first.
+pub(super) fn defects(run: &RunDirectory, pair: Pair<'_>) -> anyhow::Result<Vec<New>> {
+    let mut all = Vec::new();
+    for defect in instances_in(run.root(), false)? {
+        let file = run.path(names::DEFECTS).join(&defect.name).join(REPORT_JSON);
+        let Report { cause, comparison, confirmed, severity } = read_json(&file).ok().flatten().unwrap_or_default();
+        let no_regression = match (comparison, confirmed) {
+            (Some(it), _) if it.is_unstable_in_both() => Some("it is unstable in the reference too"),
+            (Some(it), _) if !it.significant => Some("the target answers it with other seeds or names"),
+            (None, Some(it)) if it.reference != pair.reference => Some("only a further reference answers it"),
+            _ => None,
+        };
+        let why = cause.map_or_else(|| "slow".to_owned(), |it| in_brief(&it));
+        let new = New { name: format!("defect {}", defect.name), why, script: defect.best(), no_regression };
+        all.push((severity.map_or(0.0, |it| it.ratio), new));
+    }
+    all.sort_by(|one, other| other.0.total_cmp(&one.0));
+    Ok(all.into_iter().map(|(_, new)| new).collect())
+}
+
+fn in_brief(cause: &CauseReport) -> String {
+    let stuck = cause.function.as_ref().map(|_| format!("stuck in {}", cause.function_cell()));
+    let onset = cause.onset.as_ref().map(|it| format!("{} answers and {} does not", it.good, it.bad));
+    let since = cause.culprit.as_ref().map(ToString::to_string).or(onset).map(|it| plain(&it));
+    [Some(cause.summary.clone()), stuck, since].into_iter().flatten().collect::<Vec<_>>().join("; ")
+}
+
+/// The wrong results among a hunt's findings, with the crashes last. Alike ones are one, whichever of the two solvers has them.
+pub(super) fn findings(hunt: &Path, found: &[&Defect], pair: Pair<'_>, earlier: &Earlier) -> Vec<New> {
+    let mut groups: Vec<Vec<&Defect>> = Vec::new();
+    for &finding in found.iter().filter(|it| !is_unreduced(it) && !earlier.has_finding(it)) {
+        match groups.iter_mut().find(|group| are_alike(group[0], finding)) {
+            Some(group) => group.push(finding),
+            None => groups.push(vec![finding]),
+        }
+    }
+    groups.sort_by_key(|group| group[0].kind == Kind::Crash);
+    let new = |group: &Vec<&Defect>| {
+        let is_in = |finding: &Defect, solver: &str| finding.solvers.iter().any(|it| it == solver);
+        let own = group.iter().find(|it| is_in(it, pair.target));
+        let first = own.unwrap_or(&group[0]);
+        let no_regression = match own {
+            None => Some("only the reference has it"),
+            Some(own) if found.iter().any(|it| is_in(it, pair.reference) && are_alike(it, own)) => {
+                Some("the reference has it too")
+            }
+            Some(own) if earlier.has_finding_in_any_solver(own) => Some("an earlier run found it in another build"),
+            Some(_) if group.iter().all(|it| it.once) => Some("it did not show a second time"),
+            Some(_) => None,
+        };
+        let script = first.folder(hunt).join(names::REDUCED);
+        New { name: format!("finding {}", first.number), why: plain(&first.because), script, no_regression }
+    };
+    groups.iter().map(new).collect()
+}
+
+/// Whether the budget left it too large to tell its cause. A crash is told by its place.
+pub(super) fn is_unreduced(finding: &Defect) -> bool {
+    let is_cut_short = finding.size_note.as_ref().is_some_and(|note| note.ends_with(BUDGET_USED_UP));
+    finding.unfinished || (is_cut_short && finding.kind != Kind::Crash)
+}
+
+fn are_alike(one: &Defect, other: &Defect) -> bool {
+    match one.likeness.as_ref().zip(other.likeness.as_ref()) {
+        Some((one, other)) => one.is_like_in_any_solver(other),
+        None => one.number == other.number || (!one.shape.is_empty() && one.shape == other.shape),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn finding(number: &str, solver: &str, operator: &str) -> Defect {
+        serde_json::from_value(json!({
+            "number": number, "kind": "invalid-model", "solvers": [solver], "because": "", "evidence": [], "seed": "",
+            "instance": 0, "times": 1, "bytes": 1, "lines": 1, "bytes_before": 1,
+            "likeness": { "direction": "wrong-model", "solvers": [solver], "about": { "operators": [operator] } },
+        }))
+        .expect("a finding")
+    }
+
+    #[test]
+    fn a_wrong_result_is_listed_once_and_is_a_regression_only_if_the_reference_lacks_it() {
+        let unreduced =
+            Defect { size_note: Some(format!("not reduced: {BUDGET_USED_UP}")), ..finding("6", "new", "abs") };
+        let all =
+            [("1", "old", "div"), ("2", "new", "div"), ("3", "new", "mod"), ("4", "new", "mod"), ("5", "old", "+")]
+                .map(|(number, solver, operator)| finding(number, solver, operator));
+        let found: Vec<&Defect> = all.iter().chain([&unreduced]).collect();
+        let news = findings(Path::new(""), &found, Pair { target: "new", reference: "old" }, &Earlier::default());
+        assert_eq!(
+            news.iter().map(|it| (it.name.as_str(), it.no_regression)).collect::<Vec<_>>(),
+            [
+                ("finding 2", Some("the reference has it too")),
+                ("finding 3", None),
+                ("finding 5", Some("only the reference has it"))
+            ]
+        );
+    }
+}

@@ -1,0 +1,28 @@
+//! Programs that are built with a sanitizer. It reserves terabytes of address space, and must be the first library that is loaded.
+
+use std::collections::BTreeMap;
+use std::fs::File;
+use std::path::{Path, PathBuf};
+use std::sync::{Mutex, PoisonError};
+use std::time::SystemTime;
+
+use object::{Object, ObjectSymbol, ReadCache};
+
+/// The functions that start `AddressSanitizer`, `MemorySanitizer` and `ThreadSanitizer`.
+const STARTS: [&str; 3] = ["__asan_init", "__msan_init", "__tsan_init"];
+/// Solvers leave memory to the system when they end, which is no crash. The user's own value comes first.
+pub(super) const OPTIONS: (&str, &str) = ("ASAN_OPTIONS", "detect_leaks=0");
+
+/// A file is read once, and again after it is rebuilt.
+pub(crate) fn is_sanitized(program: &Path) -> bool {
+    static KNOWN: Mutex<BTreeMap<(PathBuf, SystemTime), bool>> = Mutex::new(BTreeMap::new());
+    let Ok(modified) = program.metadata().and_then(|it| it.modified()) else { return false };
+    let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
+    *known.entry((program.to_owned(), modified)).or_insert_with(|| File::open(program).is_ok_and(starts_sanitizer))
+}
+
+fn starts_sanitizer(file: File) -> bool {
+    let bytes = ReadCache::new(file);
+    object::File::parse(&bytes)
+        .is_ok_and(|file| file.dynamic_symbols().any(|it| it.name().is_ok_and(|name| STARTS.contains(&name))))
+}
