@@ -43,8 +43,10 @@ jobs:
         run: |
           mulstringfuzz setup z3@5.4.2 cvc5@1.4.2
           mkdir -p nights
-          # Each night passes on what it knows, so the last week is enough.
-          find nights -mindepth 1 -maxdepth 1 | sort -V | head -n -7 | xargs -r rm -r
+          # Nights pass on what they know, except for fixed defects. So an old night stays only if it has a defect.
+          find nights -mindepth 1 -maxdepth 1 | sort -V | head -n -7 | while read -r night; do
+              compgen -G "$night/defects/[0-9]*" >/dev/null || rm -r "$night"
+          done
           mulstringfuzz fuzz --target ./build/z3 --reference z3@5.4.2 --generator all --seeds z3test/regressions/smt2 \
               --budget 1h --known nights --fail-on-regression --out "$NIGHT"
       # A night that fails must be known to the next one.
@@ -57,6 +59,7 @@ jobs:
         run: test ! -f "$NIGHT/summary.md" || cat "$NIGHT/summary.md" >>"$GITHUB_STEP_SUMMARY"
       - if: ${{ failure() && steps.fuzz.outcome == 'failure' }}
         run: |
+          test -d "$NIGHT" || exit 0
           mulstringfuzz export "$NIGHT" --format z3 --out new-tests
       - if: failure()
         uses: actions/upload-artifact@v6

@@ -135,5 +135,5 @@ fn a_build_with_address_sanitizer_runs_and_its_memory_error_is_a_crash() {
     let folder = Folder::new("(declare-const n Int)(assert (> n 1))(check-sat)", &[]);
     folder.write("b.smt2", "(declare-const n Int)(assert (> (div n 2) 1))(check-sat)");
     let said = folder.ends(1, &format!("regress a.smt2 b.smt2 --target '{}'", built.display()));
-    has(&said, &["PASS  a.smt2", "FAIL  b.smt2: crash", "heap-buffer-overflow"]);
+    has(&said, &["PASS  a.smt2", "FAIL  b.smt2: crash", "heap-buffer-overflow", " in main"]);
 }

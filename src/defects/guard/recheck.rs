@@ -18,6 +18,9 @@ pub(crate) struct KnownDefect {
     /// Whether it was fixed in the run before, and fails again.
     #[serde(default)]
     pub(crate) returned: bool,
+    /// Whether it has returned, but the target does not do significantly worse than the reference on other seeds.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) by_luck: bool,
     /// How many runs have tried it. The record with the most is the latest.
     #[serde(default)]
     pub(crate) checks: u32,
@@ -48,10 +51,14 @@ pub(crate) fn recheck(
         let fixed = entries.try_fold(true, |fixed, entry| {
             anyhow::Ok(fixed && passes(entry.script(), was_fixed, session, interrupt)?)
         })?;
+        let returned = was_fixed && !fixed;
+        let by_luck = ids.iter().try_fold(returned, |by_luck, &id| {
+            anyhow::Ok(by_luck && session.may_be_luck(store.entries()[id].script(), interrupt)?)
+        })?;
         for id in ids.into_iter().filter(|_| fixed) {
             store.note(id, Fact::Dismissed(Dismissal::Answered));
         }
-        now.insert(name, KnownDefect { cause, fixed, returned: was_fixed && !fixed, checks: checks + 1 });
+        now.insert(name, KnownDefect { cause, fixed, returned, by_luck, checks: checks + 1 });
     }
     Ok(now)
 }

@@ -24,7 +24,7 @@ use crate::support::storage::{names, read_json};
 const LIMIT: Duration = Duration::from_secs(5);
 /// Further witnesses of one defect that are taken, the smallest first.
 const MOST_WITNESSES: usize = 8;
-const FINDING_JSON: &str = "finding.json";
+pub(crate) const FINDING_JSON: &str = "finding.json";
 
 /// Reads users' files. The dialect of a script may depend on the run that it lies in, which this folder does not know.
 pub(crate) trait Files {
@@ -61,7 +61,8 @@ impl Suite<'_> {
             let Some(home) = file.ancestors().nth(3).filter(|_| !others.is_empty()) else { continue };
             let confirmed = stores.entry(home.to_owned()).or_insert_with(|| confirmed_in(home));
             for (place, other) in others.iter().enumerate() {
-                let test = Test { limit: best.limit, checks_model: false, ..self.test(other)? };
+                let (found_in, answered_by) = (best.found_in.clone(), best.answered_by.clone());
+                let test = Test { limit: best.limit, checks_model: false, found_in, answered_by, ..self.test(other)? };
                 if (self.all_witnesses && place < MOST_WITNESSES) || confirmed.contains(&canonical_hash(&test.script)) {
                     tests.push(test);
                 }

@@ -131,9 +131,6 @@ pub struct Defect {
     pub size_note: Option<String>,
 }
 
-/// How a [`Defect::size_note`] ends if the time ran out.
-pub(crate) const BUDGET_USED_UP: &str = "the budget was used up";
-
 impl Outcome {
     /// The files worth opening in the hunt's folder `out`: each defect's report, then the numbers.
     pub fn pages(&self, out: &Path) -> Vec<PathBuf> {

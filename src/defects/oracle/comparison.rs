@@ -40,14 +40,16 @@ impl Comparison {
     /// The target's runs in the seed profile of `confirmed` are not made again. Each run gets their limit, or
     /// `limit` if that is more.
     pub(crate) fn of(
-        (script, confirmed): (&Script, &Confirmed),
+        (script, confirmed): (&Script, Option<&Confirmed>),
         [target, other]: [&dyn Prover; 2],
         limit: Duration,
         on_run: &dyn Fn(&Timed),
         interrupt: &Interrupt,
     ) -> Result<Self, OracleError> {
         let are_seeds = target.reacts_to_seed();
-        let profile = || confirmed.runs.iter().filter(|row| matches!(row.step, Step::Profile(_)));
+        let profiled = confirmed.map_or(0, |it| it.profile.seeds);
+        let profile =
+            || confirmed.into_iter().flat_map(|it| &it.runs).filter(|row| matches!(row.step, Step::Profile(_)));
         let of_profile = profile().next_back().map(|row| Duration::from_secs_f64(row.limit_seconds));
         let limit = limit.max(of_profile.unwrap_or_default());
         let reusable = || profile().filter(|_| of_profile == Some(limit));
@@ -64,7 +66,7 @@ impl Comparison {
             other_fails: 0,
             significant: false,
         };
-        for stage in STAGES.into_iter().filter(|&stage| stage as usize >= confirmed.profile.seeds.min(10)) {
+        for stage in STAGES.into_iter().filter(|&stage| stage as usize >= profiled.min(10)) {
             for number in all.forms + 1..=stage {
                 let change =
                     if are_seeds { Change::Seed } else { [Change::Renaming, Change::Order][number as usize % 2] };

@@ -53,6 +53,8 @@ const CRASH_MESSAGES: &[&str] = &[
     "terminate called",
     "was terminated by the C++ runtime",
     "AddressSanitizer",
+    "MemorySanitizer",
+    "ThreadSanitizer",
     "UndefinedBehaviorSanitizer",
 ];
 
@@ -66,8 +68,15 @@ const SIGNALS_OF_OTHERS: [i32; 4] = [libc::SIGKILL, libc::SIGTERM, libc::SIGINT,
 const PANIC: (&str, i32) = ("panicked at", 101);
 
 /// Messages of failed allocations.
-const MEMORY_MESSAGES: &[&str] =
-    &["out of memory", "Out of memory", "std::bad_alloc", "OutOfMemoryException", "MemoryError", "memout"];
+const MEMORY_MESSAGES: &[&str] = &[
+    "out of memory",
+    "Out of memory",
+    "std::bad_alloc",
+    "OutOfMemoryException",
+    "MemoryError",
+    "memout",
+    "allocation-size-too-big",
+];
 
 /// Messages of failed model checks (Z3 `model_validate=true`, CVC4 and cvc5 `--check-models`).
 const MODEL_MESSAGES: &[&str] =
@@ -135,6 +144,8 @@ impl Answer {
             return Answer::MemoryOut;
         }
         if let Some(line) = containing(&crashes) {
+            // Only a sanitizer's last line has the function.
+            let line = lines().find(|it| it.starts_with("SUMMARY: ") && it.contains("Sanitizer")).unwrap_or(line);
             return Answer::Crash(message(&crash::whole_message(lines().skip_while(|other| *other != line))));
         }
         if containing(&[OWN_TIMEOUT]).is_some() {

@@ -63,9 +63,11 @@ pub(in crate::commands::job) fn recount(
         new.extend(news::defects(run, pair)?);
     }
     job_summary::write(run, summary, &new, unreduced, &earlier)?;
-    let (regressions, returned) =
-        (new.iter().filter(|it| it.no_regression.is_none()).count(), earlier.returned().count());
-    Ok(Failures { others: wrong + returned, regressions: regressions + returned })
+    let regressions = new.iter().filter(|it| it.no_regression.is_none()).count();
+    Ok(Failures {
+        others: wrong + earlier.returned().count(),
+        regressions: regressions + earlier.returned().filter(|(_, it)| !it.by_luck).count(),
+    })
 }
 
 /// What the run's solver in this role is called in the record of a hunt: its name with its version and options.

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
+use super::news::is_unreduced;
 use crate::commands::job::folders::{Results, entries};
 use crate::commands::job::known::whole_record;
 use crate::commands::job::recorded::recorded;
@@ -35,8 +36,12 @@ pub(super) struct Earlier {
     /// Their defects by name.
     pub(super) defects: BTreeMap<String, KnownDefect>,
     /// Their wrong answers, wrong models and crashes: the shape of each, and what similar ones share.
-    findings: Vec<(String, Option<Likeness>)>,
+    findings: Vec<Mark>,
+    /// Those of them that were reduced and showed twice. Only they hide a regression.
+    settled: Vec<Mark>,
 }
+
+type Mark = (String, Option<Likeness>);
 
 /// A run with a corpus.
 #[derive(Debug)]
@@ -77,11 +82,12 @@ impl Earlier {
                 self.defects.insert(name, defect);
             }
         }
-        for finding in own.into_iter().map(|it| (it.shape, it.likeness)).chain(taken.findings) {
-            if !self.findings.contains(&finding) {
-                self.findings.push(finding);
-            }
-        }
+        let mark = |it: &Defect| (it.shape.clone(), it.likeness.clone());
+        add_new(&mut self.findings, own.iter().map(mark).chain(taken.findings));
+        add_new(
+            &mut self.settled,
+            own.iter().filter(|it| !it.once && !is_unreduced(it)).map(mark).chain(taken.settled),
+        );
         if !Results::Run.are_in(path) {
             return entries(path, None)?.iter().try_for_each(|below| self.add(below));
         }
@@ -124,18 +130,25 @@ impl Earlier {
     }
 
     pub(super) fn has_finding(&self, finding: &Defect) -> bool {
-        self.has_like(finding, Likeness::is_like_in_any_version)
+        self.findings.iter().any(|mark| is_marked(finding, mark))
     }
 
-    /// The same, whichever solver was wrong then.
-    pub(super) fn has_finding_in_any_solver(&self, finding: &Defect) -> bool {
-        self.has_like(finding, Likeness::is_like_in_any_solver)
+    pub(super) fn has_settled(&self, finding: &Defect) -> bool {
+        self.settled.iter().any(|mark| is_marked(finding, mark))
     }
+}
 
-    fn has_like(&self, finding: &Defect, are_alike: fn(&Likeness, &Likeness) -> bool) -> bool {
-        self.findings.iter().any(|(shape, likeness)| match likeness.as_ref().zip(finding.likeness.as_ref()) {
-            Some((known, new)) => are_alike(known, new),
-            None => *shape == finding.shape,
-        })
+fn add_new(all: &mut Vec<Mark>, marks: impl Iterator<Item = Mark>) {
+    for mark in marks {
+        if !all.contains(&mark) {
+            all.push(mark);
+        }
+    }
+}
+
+fn is_marked(finding: &Defect, (shape, likeness): &Mark) -> bool {
+    match likeness.as_ref().zip(finding.likeness.as_ref()) {
+        Some((known, new)) => known.is_like_in_any_version(new),
+        None => *shape == finding.shape,
     }
 }

@@ -65,6 +65,9 @@ pub(super) fn write(
     for (name, known) in &earlier.defects {
         let (state, outcome) = match (known.fixed, known.returned) {
             (true, _) => ("**fixed**", Outcome::Passed),
+            (_, true) if known.by_luck => {
+                ("fails again, perhaps by luck", Outcome::Skipped(format!("known: {}", known.cause)))
+            }
             (_, true) => ("**fails again**", Outcome::Failed { why: known.cause.clone(), text: String::new() }),
             _ => ("still fails", Outcome::Skipped(format!("known: {}", known.cause))),
         };

@@ -6,10 +6,12 @@ use serde::Deserialize;
 
 use super::earlier::Earlier;
 use crate::commands::job::instances::instances_in;
-use crate::defects::hunt::outcome::{BUDGET_USED_UP, Defect};
+use crate::defects::guard::suite::FINDING_JSON;
+use crate::defects::hunt::outcome::Defect;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::correctness::Kind;
 use crate::defects::oracle::performance::Confirmed;
+use crate::defects::oracle::testimony::Testimony;
 use crate::defects::reports::CauseReport;
 use crate::defects::reports::severity::Severity;
 use crate::defects::store::views::REPORT_JSON;
@@ -73,7 +75,7 @@ fn in_brief(cause: &CauseReport) -> String {
 /// The wrong results among a hunt's findings, with the crashes last. Alike ones are one, whichever of the two solvers has them.
 pub(super) fn findings(hunt: &Path, found: &[&Defect], pair: Pair<'_>, earlier: &Earlier) -> Vec<New> {
     let mut groups: Vec<Vec<&Defect>> = Vec::new();
-    for &finding in found.iter().filter(|it| !is_unreduced(it) && !earlier.has_finding(it)) {
+    for &finding in found.iter().filter(|it| !is_unreduced(it) && !earlier.has_settled(it)) {
         match groups.iter_mut().find(|group| are_alike(group[0], finding)) {
             Some(group) => group.push(finding),
             None => groups.push(vec![finding]),
@@ -86,10 +88,9 @@ pub(super) fn findings(hunt: &Path, found: &[&Defect], pair: Pair<'_>, earlier: 
         let first = own.unwrap_or(&group[0]);
         let no_regression = match own {
             None => Some("only the reference has it"),
-            Some(own) if found.iter().any(|it| is_in(it, pair.reference) && are_alike(it, own)) => {
+            Some(own) if group.iter().any(|it| is_in(it, pair.reference)) || fails_alike(own, hunt, pair) => {
                 Some("the reference has it too")
             }
-            Some(own) if earlier.has_finding_in_any_solver(own) => Some("an earlier run found it in another build"),
             Some(_) if group.iter().all(|it| it.once) => Some("it did not show a second time"),
             Some(_) => None,
         };
@@ -99,10 +100,24 @@ pub(super) fn findings(hunt: &Path, found: &[&Defect], pair: Pair<'_>, earlier: 
     groups.iter().map(new).collect()
 }
 
+/// Whether the reference did the same wrong thing as the target when all solvers were asked about the reduced script.
+fn fails_alike(finding: &Defect, hunt: &Path, pair: Pair<'_>) -> bool {
+    #[derive(Deserialize)]
+    struct Record {
+        testimonies: Vec<Testimony>,
+    }
+    let record: Option<Record> = read_json(&finding.folder(hunt).join(FINDING_JSON)).ok().flatten();
+    let of = |solver: &str| record.as_ref()?.testimonies.iter().find(|it| it.solver == solver);
+    of(pair.target).zip(of(pair.reference)).is_some_and(|(target, reference)| match finding.kind {
+        Kind::Crash => reference.crash().is_some(),
+        Kind::InvalidModel | Kind::SolutionUnsoundness => reference.model_is_wrong(),
+        _ => reference.answers == target.answers,
+    })
+}
+
 /// Whether the budget left it too large to tell its cause. A crash is told by its place.
 pub(super) fn is_unreduced(finding: &Defect) -> bool {
-    let is_cut_short = finding.size_note.as_ref().is_some_and(|note| note.ends_with(BUDGET_USED_UP));
-    finding.unfinished || (is_cut_short && finding.kind != Kind::Crash)
+    finding.unfinished || (finding.size_note.is_some() && finding.kind != Kind::Crash)
 }
 
 fn are_alike(one: &Defect, other: &Defect) -> bool {
@@ -117,6 +132,8 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+    use crate::defects::oracle::worth::ModelVerdict;
+    use crate::solvers::solver::answer::Answer;
 
     fn finding(number: &str, solver: &str, operator: &str) -> Defect {
         serde_json::from_value(json!({
@@ -129,19 +146,37 @@ mod tests {
 
     #[test]
     fn a_wrong_result_is_listed_once_and_is_a_regression_only_if_the_reference_lacks_it() {
-        let unreduced =
-            Defect { size_note: Some(format!("not reduced: {BUDGET_USED_UP}")), ..finding("6", "new", "abs") };
-        let all =
-            [("1", "old", "div"), ("2", "new", "div"), ("3", "new", "mod"), ("4", "new", "mod"), ("5", "old", "+")]
-                .map(|(number, solver, operator)| finding(number, solver, operator));
+        let unreduced = Defect { size_note: Some(String::new()), ..finding("6", "new", "abs") };
+        let all = [
+            ("1", "old", "div"),
+            ("2", "new", "div"),
+            ("3", "new", "mod"),
+            ("4", "new", "mod"),
+            ("5", "old", "+"),
+            ("7", "new", "*"),
+        ]
+        .map(|(number, solver, operator)| finding(number, solver, operator));
         let found: Vec<&Defect> = all.iter().chain([&unreduced]).collect();
-        let news = findings(Path::new(""), &found, Pair { target: "new", reference: "old" }, &Earlier::default());
+        let hunt = tempfile::tempdir().expect("a folder");
+        let wrong = |solver| {
+            json!({
+                "solver": solver, "version": "", "command": "", "answers": ["sat"], "model": "", "verdict": ModelVerdict::None,
+                "own_check": Answer::InvalidModel(String::new()), "check_seconds": 0.0,
+                "timed": { "answer": Answer::Sat, "cpu_seconds": 0.0, "wall_seconds": 0.0, "peak_memory_bytes": 0 },
+            })
+        };
+        let folder = all[5].folder(hunt.path());
+        std::fs::create_dir_all(&folder).expect("a folder");
+        std::fs::write(folder.join(FINDING_JSON), json!({ "testimonies": [wrong("new"), wrong("old")] }).to_string())
+            .expect("a file");
+        let news = findings(hunt.path(), &found, Pair { target: "new", reference: "old" }, &Earlier::default());
         assert_eq!(
             news.iter().map(|it| (it.name.as_str(), it.no_regression)).collect::<Vec<_>>(),
             [
                 ("finding 2", Some("the reference has it too")),
                 ("finding 3", None),
-                ("finding 5", Some("only the reference has it"))
+                ("finding 5", Some("only the reference has it")),
+                ("finding 7", Some("the reference has it too"))
             ]
         );
     }

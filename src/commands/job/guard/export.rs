@@ -86,9 +86,14 @@ impl Export {
             if let Some(bad) = version(self.target.as_ref(), test.found_in.as_ref())
                 && test.passes_in_suite(&bad, &answers, interrupt)?
             {
-                let hint =
-                    if limited.is_some() { "" } else { "; a good version as --reference gives it a limit on the work" };
-                say!("warning: {} passes the test of {}, which therefore guards nothing{hint}", bad.name(), test.name);
+                say!("warning: {} passes the test of {}, which therefore guards nothing", bad.name(), test.name);
+            }
+            if limited.is_none() && (test.answered_by.is_some() || self.reference.is_some()) {
+                say!(
+                    "warning: the test of {} has no limit on the work, so a slow solver may pass it; --reference names a \
+                     version of {suite} that answers it",
+                    test.name
+                );
             }
             for (ending, text) in test.exported(self.format, &answers)? {
                 write_atomically(&self.out.join(format!("{name}.{ending}")), text.as_bytes())?;

@@ -7,7 +7,6 @@ use crate::defects::hunt::Found;
 use crate::defects::hunt::choices::Minimise;
 use crate::defects::hunt::kept::KeptFinding;
 use crate::defects::hunt::minimise::{by_bounds, shrunk};
-use crate::defects::hunt::outcome::BUDGET_USED_UP;
 use crate::defects::oracle::OracleError;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::printer::{PrintOptions, print};
@@ -38,10 +37,10 @@ impl Small {
         match (is_smaller, kept.is_spent()) {
             (true, false) => Small { script: smaller, seconds: kept.spent(), note: None },
             (true, true) => {
-                let note = Some(format!("only partly reduced: {BUDGET_USED_UP}"));
+                let note = Some("only partly reduced: the budget was used up".to_owned());
                 Small { script: smaller, seconds: kept.spent(), note }
             }
-            (false, true) => Small::not_at_all(script, kept.spent(), Some(BUDGET_USED_UP)),
+            (false, true) => Small::not_at_all(script, kept.spent(), Some("the budget was used up")),
             (false, false) => Small::not_at_all(script, kept.spent(), None),
         }
     }

@@ -101,7 +101,11 @@ impl<'a> Commits<'a> {
             work.display()
         );
         progress!("{} commits; builds and results are kept in {}", revisions.len(), work.display());
-        if !work.join("clone").is_dir() {
+        // Of a shallow repository git makes a copy, which lacks the commits that were fetched since.
+        let has = |it: &Revision| git(&work.join("clone"), &["cat-file", "-e", &it.name], interrupt).is_ok();
+        if !work.join("clone").is_dir() || !revisions.first().into_iter().chain(revisions.last()).all(has) {
+            ensure!(!interrupt.is_set(), OracleError::Interrupted);
+            remove_folder(&work.join("clone"))?;
             remove_folder(&work.join("cloning"))?;
             // It borrows the objects, so it also has the commits that come later.
             git(&work, &["clone", "--quiet", "--shared", "--no-checkout", &origin, "cloning"], interrupt)?;

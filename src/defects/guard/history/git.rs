@@ -18,9 +18,11 @@ const GIT_VARIABLES: [&str; 3] = ["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE"];
 /// The good commit, and those after it on the first-parent line of the bad one.
 pub(super) fn range(repo: &Path, ends: Ends<'_>, interrupt: &Interrupt) -> anyhow::Result<Vec<Revision>> {
     check_whole(repo, interrupt)?;
+    let is_shallow = git(repo, &["rev-parse", "--is-shallow-repository"], interrupt)? == "true";
+    let hint = if is_shallow { ", which is a shallow clone: run `git fetch --unshallow` in it" } else { "" };
     let [good, bad] = [ends.good, ends.bad].map(|end| {
         git(repo, &["rev-parse", "--verify", "--end-of-options", &format!("{end}^{{commit}}")], interrupt)
-            .with_context(|| format!("{end} is not a commit of {}", repo.display()))
+            .with_context(|| format!("{end} is not a commit of {}{hint}", repo.display()))
     });
     let (good, bad) = (good?, bad?);
     let is_ordered = good != bad && git(repo, &["merge-base", "--is-ancestor", &good, &bad], interrupt).is_ok();
@@ -57,13 +59,8 @@ pub(super) fn range(repo: &Path, ends: Ends<'_>, interrupt: &Interrupt) -> anyho
     Ok(lines.lines().filter_map(revision).filter(|it| descends(&it.name)).collect())
 }
 
-/// Our clone borrows the objects of the repository, so that must have them all.
+/// Our clone borrows the objects of the repository, and cannot fetch those that it lacks.
 fn check_whole(repo: &Path, interrupt: &Interrupt) -> anyhow::Result<()> {
-    ensure!(
-        git(repo, &["rev-parse", "--is-shallow-repository"], interrupt)? != "true",
-        "{} is a shallow clone, which lacks older commits: run `git fetch --unshallow` in it",
-        repo.display()
-    );
     ensure!(
         git(repo, &["config", "--get-regexp", r"^remote\..*\.promisor$", "true"], interrupt).is_err(),
         "{} is a partial clone, which lacks the files of older commits: run `git clone` again without --filter",

@@ -71,6 +71,13 @@ impl Session {
         Ok(())
     }
 
+    /// Whether the target's failure on a script may be luck: it is not significantly worse than another version as the reference.
+    pub(crate) fn may_be_luck(&self, script: &Script, interrupt: &Interrupt) -> Result<bool, OracleError> {
+        let compare =
+            || Comparison::of((script, None), [&self.target, &self.references], self.short_limit(), &|_| {}, interrupt);
+        Ok(self.has_versions() && !compare()?.significant)
+    }
+
     /// `None` for a defect of memory, which the forms' short runs cannot show. `its_seconds` are what `other` takes, if it is not
     /// the reference.
     pub(super) fn compared(
@@ -88,6 +95,6 @@ impl Session {
         let short = self.short_limit().min(self.limits.confirm_limit / FORM_SHARE);
         let limit = short.max(Duration::from_millis(milliseconds as u64)).min(self.limits.confirm_limit);
         let on_run = |timed: &_| work.meter.add(timed, false);
-        Comparison::of((script, confirmed), [&self.target, other], limit, &on_run, work.interrupt).map(Some)
+        Comparison::of((script, Some(confirmed)), [&self.target, other], limit, &on_run, work.interrupt).map(Some)
     }
 }

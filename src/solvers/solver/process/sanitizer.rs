@@ -1,6 +1,7 @@
 //! Programs that are built with a sanitizer. It reserves terabytes of address space, and must be the first library that is loaded.
 
 use std::collections::BTreeMap;
+use std::ffi::OsString;
 use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
@@ -10,8 +11,15 @@ use object::{Object, ObjectSymbol, ReadCache};
 
 /// The functions that start `AddressSanitizer`, `MemorySanitizer` and `ThreadSanitizer`.
 const STARTS: [&str; 3] = ["__asan_init", "__msan_init", "__tsan_init"];
-/// Solvers leave memory to the system when they end, which is no crash. The user's own value comes first.
-pub(super) const OPTIONS: (&str, &str) = ("ASAN_OPTIONS", "detect_leaks=0");
+const OPTIONS: &str = "ASAN_OPTIONS";
+
+/// The variable with the sanitizer's options. Solvers leave memory to the system when they end, which is no crash. The user's
+/// own options come last, and so count.
+pub(super) fn options() -> (OsString, OsString) {
+    let mut options = OsString::from("detect_leaks=0:");
+    options.extend(std::env::var_os(OPTIONS));
+    (OPTIONS.into(), options)
+}
 
 /// A file is read once, and again after it is rebuilt.
 pub(crate) fn is_sanitized(program: &Path) -> bool {

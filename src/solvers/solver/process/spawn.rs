@@ -90,8 +90,7 @@ pub(super) fn spawn(
     let mut limits = *limits;
     if limits.memory_bytes != u64::MAX && sanitizer::is_sanitized(&program) {
         limits.memory_bytes = SANITIZED_ADDRESS_SPACE;
-        let (name, value) = sanitizer::OPTIONS;
-        command.environment.insert(0, (name.into(), std::env::var_os(name).unwrap_or_else(|| value.into())));
+        command.environment.insert(0, sanitizer::options());
     }
     let texts = Texts::new(&command).map_err(&invalid)?;
     let (null, [(stdout, stdout_child), (stderr, stderr_child)]) = patiently(streams).map_err(failed)?;
