@@ -4,6 +4,7 @@ use super::report::Defect;
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::Confirmed;
+use crate::defects::reports::Member;
 use crate::defects::reports::issue;
 
 /// What an issue is made of.
@@ -29,7 +30,7 @@ impl Issue<'_> {
         let Issue { defect: Defect { title, instance, members, .. }, confirmed, machine, family, logic, versions } =
             *self;
         let found_bytes = members.first().map(|member| member.found.bytes);
-        let is_reduced = members.first().is_some_and(|member| member.reduced.is_some() && !member.unfinished);
+        let is_reduced = members.first().is_some_and(Member::is_reduced);
         let issue = issue::Issue {
             title,
             instance,

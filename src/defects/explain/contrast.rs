@@ -98,8 +98,7 @@ fn hot_functions((slow, fast): (&Stacks, &Stacks)) -> Vec<Function> {
     let mut seen = BTreeSet::new();
     let names = [slow, fast].into_iter().flat_map(|it| it.hot_path().into_iter().rev().take(MOST_LISTED));
     let function = |(name, _): (&str, f64)| {
-        let [slow_milliseconds, fast_milliseconds] =
-            [slow, fast].map(|it| (it.share(name) * it.samples() as f64).round());
+        let [slow_milliseconds, fast_milliseconds] = [slow, fast].map(|it| it.samples_in(name).round());
         Function { name: name.to_owned(), slow_milliseconds, fast_milliseconds }
     };
     names.filter(|(name, _)| seen.insert(*name)).map(function).collect()

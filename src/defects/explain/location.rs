@@ -78,21 +78,24 @@ impl Location {
 
     pub(crate) fn function(&self) -> Option<&str> {
         let stacks = self.stacks.as_ref().ok().filter(|stacks| stacks.samples() >= LEAST_SAMPLES)?;
-        let samples = |stacks: &Stacks, name: &str| stacks.share(name) * stacks.samples() as f64;
         // A solver's start takes as long in the reference.
-        let is_own =
-            |name: &&str| self.reference.iter().all(|(_, beside)| 1.5 * samples(beside, name) < samples(stacks, name));
+        let is_own = |name: &&str| {
+            self.reference.iter().all(|(_, beside)| 1.5 * beside.samples_in(name) < stacks.samples_in(name))
+        };
         stacks.looping_function().filter(is_own)
     }
 
     /// The function whose share is furthest above its share in all the `others`, if that is more than noise.
     pub(crate) fn function_unlike(&self, others: &[&Location]) -> Option<String> {
+        if others.is_empty() {
+            return None;
+        }
         let lead = |name: &str, own: u8| {
             let most = others.iter().filter_map(|it| it.stacks()).map(|it| it.share(name)).fold(0.0, f64::max);
             f64::from(own) / 100.0 - most
         };
         let leads = self.stacks()?.shares().into_iter().map(|(name, own)| (lead(&name, own), name));
-        let clear = leads.filter(|(lead, _)| *lead >= LEAST_LEAD && !others.is_empty());
+        let clear = leads.filter(|(lead, _)| *lead >= LEAST_LEAD);
         clear.max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, name)| name)
     }
 
@@ -168,7 +171,7 @@ impl Location {
         for (name, share) in self.listed() {
             write!(out, "| {} | {:.0} % | {:.0} |", code(&cell(name)), 100.0 * share, share * samples as f64)?;
             if let Some((_, stacks)) = &self.reference {
-                write!(out, " {:.0} |", stacks.share(name) * stacks.samples() as f64)?;
+                write!(out, " {:.0} |", stacks.samples_in(name))?;
             }
             writeln!(out)?;
         }

@@ -71,6 +71,11 @@ impl Stacks {
         self.named().filter(|(stack, _)| stack.contains(&function)).fold(0.0, |sum, (_, share)| sum + share)
     }
 
+    /// The samples in which a function is on the stack, which are about its milliseconds.
+    pub(super) fn samples_in(&self, function: &str) -> f64 {
+        self.share(function) * self.samples() as f64
+    }
+
     pub(crate) fn shares(&self) -> Shares {
         let mut shares: BTreeMap<&str, f64> = BTreeMap::new();
         for (stack, share) in self.named() {

@@ -9,6 +9,7 @@ use serde::Deserialize;
 
 use super::test::Test;
 use crate::defects::hunt::outcome::Defect as Finding;
+use crate::defects::hunt::outcome::names::FINDING_JSON;
 use crate::defects::oracle::all_commands::{computes, with_only};
 use crate::defects::oracle::correctness::Kind;
 use crate::defects::oracle::performance::Confirmed;
@@ -24,7 +25,6 @@ use crate::support::storage::{names, read_json};
 const LIMIT: Duration = Duration::from_secs(5);
 /// Further witnesses of one defect that are taken, the smallest first.
 const MOST_WITNESSES: usize = 8;
-pub(crate) const FINDING_JSON: &str = "finding.json";
 
 /// Reads users' files. The dialect of a script may depend on the run that it lies in, which this folder does not know.
 pub(crate) trait Files {

@@ -19,6 +19,8 @@ pub mod names {
     pub const CONFIG: &str = "hunt.toml";
     /// `NNN`, a folder for each defect.
     pub const FINDINGS: &str = "findings";
+    /// A finding with what each solver said, in its folder.
+    pub(crate) const FINDING_JSON: &str = "finding.json";
     /// Reports on solvers that only verify answers in the hunt of a run.
     pub(crate) const HELPERS: &str = "helpers";
     /// A defect's report.

@@ -93,6 +93,13 @@ pub struct Member {
     pub text: Option<String>,
 }
 
+impl Member {
+    /// Whether its reduction came to its end.
+    pub(crate) fn is_reduced(&self) -> bool {
+        self.reduced.is_some() && !self.unfinished
+    }
+}
+
 /// The pattern of a defect.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct PatternReport {

@@ -37,10 +37,11 @@ pub(super) fn check(
         let Timed { answer, cpu_seconds, .. } = &slow;
         tracing::warn!("{file} is not slow for {}: {answer} after {cpu_seconds:.2} s of CPU time", target.name());
     }
-    let quick = ask(reference, script)?;
     // An unstable script is explained with one solver.
-    if !quick.answer.is_solved() && reference.name() != target.name() {
-        let Timed { answer, cpu_seconds, .. } = &quick;
+    if reference.name() != target.name()
+        && let Timed { answer, cpu_seconds, .. } = ask(reference, script)?
+        && !answer.is_solved()
+    {
         tracing::warn!("{} does not answer {file}: {answer} after {cpu_seconds:.2} s of CPU time", reference.name());
     }
     let Some((relative, against)) = relative.zip(args.against.as_ref()) else { return Ok(slow) };

@@ -6,8 +6,8 @@ use serde::Deserialize;
 
 use super::earlier::Earlier;
 use crate::commands::job::instances::instances_in;
-use crate::defects::guard::suite::FINDING_JSON;
 use crate::defects::hunt::outcome::Defect;
+use crate::defects::hunt::outcome::names::FINDING_JSON;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::correctness::Kind;
 use crate::defects::oracle::performance::Confirmed;
@@ -123,7 +123,7 @@ pub(super) fn is_unreduced(finding: &Defect) -> bool {
 fn are_alike(one: &Defect, other: &Defect) -> bool {
     match one.likeness.as_ref().zip(other.likeness.as_ref()) {
         Some((one, other)) => one.is_like_in_any_solver(other),
-        None => one.number == other.number || (!one.shape.is_empty() && one.shape == other.shape),
+        None => !one.shape.is_empty() && one.shape == other.shape,
     }
 }
 

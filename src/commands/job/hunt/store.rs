@@ -224,7 +224,7 @@ impl<'a> Store<'a> {
             write(&folder, "assignment.smt2", &assignment)?;
         }
         write(&folder, names::REPORT, &page)?;
-        write(&folder, "finding.json", &shown.json(&defect)?)?;
+        write(&folder, names::FINDING_JSON, &shown.json(&defect)?)?;
         Ok(defect)
     }
 

@@ -79,10 +79,9 @@ impl SlowSettings {
 }
 
 /// How the target must fail.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Symptom {
     /// It uses up the limit.
-    #[default]
     Time,
     /// It says `unknown` within the limit.
     GivesUp,

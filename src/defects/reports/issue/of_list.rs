@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use super::Issue;
-use crate::defects::reports::{DefectReport, Evidence, List};
+use crate::defects::reports::{DefectReport, Evidence, List, Member};
 use crate::support::markdown::{cell, plain};
 use crate::support::number::counted;
 
@@ -59,7 +59,7 @@ impl List {
             title: &defect.title,
             instance: &defect.instance,
             found_bytes: found_bytes.map(|printed| if printed.min(file) > reduced { file } else { printed }),
-            is_reduced: defect.members.first().is_some_and(|member| member.reduced.is_some() && !member.unfinished),
+            is_reduced: defect.members.first().is_some_and(Member::is_reduced),
             is_fuzzed: defect.is_fuzzed,
             fails_in_safe_mode: defect.cause.fails_in_safe_mode,
             confirmed: defect.confirmed.as_ref()?,
