@@ -4,7 +4,8 @@
 #
 #   scripts/causes.sh causes|regressions|z3str3-hour [CAMPAIGN]
 #
-# CAMPAIGN names one folder of the result, so that several can run at once.
+# CAMPAIGN names one folder of the result, so that several can run at once. With AGAIN=1 there is no search: the folder's
+# reduced scripts get a new triage.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 [[ ${1:-} =~ ^(causes|regressions|z3str3-hour)$ ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2; }
@@ -21,16 +22,25 @@ campaign() {
     [[ -z $only || $only == "$1" ]] || return 0
     shift 5
     "$PROGRAM" setup "$target" "$reference" "$@" >/dev/null
-    if [ -d "$run" ]; then
-        "$PROGRAM" fuzz --resume "$run" --jobs 1
+    if [ -n "${AGAIN:-}" ]; then
+        run=$run-again
+        for cause in "$out"/*/; do
+            [ -d "$run/triage" ] || install -D -m 644 "$cause/reduced.smt2" "$run/scripts/$(basename "$cause").smt2"
+        done
+        "$PROGRAM" triage "$run/scripts" --target "$target" --reference "$reference" --limit 1s --confirm-limit 5s \
+            --out "$run/triage" --jobs 1 "${@/#/--also=}" >/dev/null
     else
-        "$PROGRAM" fuzz --target "$target" --reference "$reference" --budget "$budget" --generator "$generator" \
-            --variant diverse --instrumented none --seed 1 --jobs 1 --out "$run"
+        if [ -d "$run" ]; then
+            "$PROGRAM" fuzz --resume "$run" --jobs 1
+        else
+            "$PROGRAM" fuzz --target "$target" --reference "$reference" --budget "$budget" --generator "$generator" \
+                --variant diverse --instrumented none --seed 1 --jobs 1 --out "$run"
+        fi
+        [ ! -d "$run/triage" ] || "$PROGRAM" triage "$run" --out "$run/triage" --budget 90s --jobs 1 "${@/#/--also=}" >/dev/null
     fi
     rm -rf "$out"
     # A run without candidates has no list.
     [ -d "$run/triage" ] || return 0
-    "$PROGRAM" triage "$run" --out "$run/triage" --budget 90s --jobs 1 "${@/#/--also=}" >/dev/null
     mkdir -p "$out"
     cp "$run/triage/triage.md" "$out/README.md"
     for cause in "$run"/triage/clusters/*; do

@@ -1,5 +1,4 @@
-(declare-fun a () (_ BitVec 134))
-(declare-fun b () (_ BitVec 234))
-(declare-fun c () (_ BitVec 234))
-(assert (bvule a ((_ extract 191 58) (bvsmod b c))))
+(declare-fun a () (_ BitVec 436))
+(declare-fun var0 () (_ BitVec 436))
+(assert (bvumulo var0 a))
 (check-sat)

@@ -1,3 +1,3 @@
 (declare-fun a () String)
-(assert (str.< (str.++ a "b") (str.++ a "aa" a a)))
+(assert (str.prefixof (str.++ "a" a "0") (str.++ a a)))
 (check-sat)

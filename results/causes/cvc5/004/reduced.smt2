@@ -1,3 +1,3 @@
 (declare-fun a () String)
-(assert (str.prefixof (str.++ "a" a "0") (str.++ a a)))
+(assert (str.contains (str.++ a a "a") (str.++ "0" a)))
 (check-sat)

@@ -1,3 +1,3 @@
 (declare-fun a () String)
-(assert (str.suffixof (str.++ "0" a "a") (str.++ "a" a a)))
+(assert (str.< (str.++ a "b") (str.++ a "aa" a a)))
 (check-sat)

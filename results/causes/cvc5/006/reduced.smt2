@@ -1,4 +1,3 @@
 (declare-fun a () String)
-(declare-fun b () String)
-(assert (= (str.++ "00" b a "a") (str.++ b b)))
+(assert (str.suffixof (str.++ "0" a "a") (str.++ "a" a a)))
 (check-sat)

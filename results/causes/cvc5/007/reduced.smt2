@@ -1,5 +1,4 @@
 (declare-fun a () String)
 (declare-fun b () String)
-(assert (str.is_digit a))
-(assert (not (distinct (str.++ "a" b) (str.++ b a))))
+(assert (= (str.++ "00" b a "a") (str.++ b b)))
 (check-sat)

@@ -1,4 +1,5 @@
 (declare-fun a () String)
 (declare-fun b () String)
-(assert (= (str.++ "a" (str.from_int 3) a) (str.++ b a "a")))
+(assert (str.is_digit a))
+(assert (not (distinct (str.++ "a" b) (str.++ b a))))
 (check-sat)

@@ -1,4 +1,4 @@
 (declare-fun a () String)
-(assert (= (str.indexof "a" a 0) 1))
-(assert (= (str.++ a "a") (str.++ "a" a)))
+(declare-fun b () String)
+(assert (= (str.++ "a" (str.from_int 3) a) (str.++ b a "a")))
 (check-sat)

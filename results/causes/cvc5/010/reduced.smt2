@@ -1,3 +1,4 @@
 (declare-fun a () String)
-(assert (str.contains (str.++ a a "a") (str.++ "0" a)))
+(assert (= (str.indexof "a" a 0) 1))
+(assert (= (str.++ a "a") (str.++ "a" a)))
 (check-sat)

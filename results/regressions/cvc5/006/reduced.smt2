@@ -1,2 +1,4 @@
-(assert (< 0.0 (arcsec (arctan 0.0))))
+(set-logic QF_NRA)
+(declare-fun a () Real)
+(assert (> a (- (/ a (/ 1.5 a a) a))))
 (check-sat)

@@ -1,4 +1,6 @@
+(set-logic QF_NIA)
 (declare-fun a () Int)
 (declare-fun b () Int)
-(assert (distinct b (+ (* 2 a) (* (- 1) (int.pow2 b)) (* a a))))
+(declare-fun c () Int)
+(assert (< 1 (div (div 0 a b) (div c b))))
 (check-sat)

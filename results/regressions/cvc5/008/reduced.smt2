@@ -1,5 +1,2 @@
-(declare-fun a () Int)
-(declare-fun b () Int)
-(assert (= 0 (int.log2 a)))
-(assert (> 0.0 (cos (to_real b))))
+(assert (< 0.0 (arcsec (arctan 0.0))))
 (check-sat)

@@ -1,6 +1,3 @@
-(set-option :nl-ext-tplanes-interleave true)
-(set-logic QF_NIA)
 (declare-fun a () Int)
-(declare-fun b () Int)
-(assert ((_ divisible 4) (div a (div a b))))
+(assert (not (forall ((b Int)) (< (int.log2 b) 0 (int.log2 (int.log2 a))))))
 (check-sat)

@@ -1,6 +1,6 @@
 (set-logic QF_NIA)
 (declare-fun a () Int)
 (declare-fun b () Int)
-(declare-fun c () Int)
-(assert (< 1 (div (div 0 a b) (div c b))))
+(assert (= 0 (mod 0 b)))
+(assert (= (mod a 8) b))
 (check-sat)

@@ -1,3 +1,5 @@
 (declare-fun a () Real)
-(assert (> (sqrt a) (exp a)))
+(declare-fun b () Real)
+(assert (> (* a b) 0.0))
+(assert (not (> (- b a) (* a b a))))
 (check-sat)

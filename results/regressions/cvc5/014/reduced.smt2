@@ -1,4 +1,6 @@
+(set-option :nl-ext-tplanes-interleave true)
+(set-logic QF_NIA)
 (declare-fun a () Int)
 (declare-fun b () Int)
-(assert (< (int.log2 a) (int.log2 b)))
+(assert ((_ divisible 4) (div a (div a b))))
 (check-sat)

@@ -1,6 +1,4 @@
-(set-logic QF_NIA)
 (declare-fun a () Int)
 (declare-fun b () Int)
-(assert (= 0 (mod 0 b)))
-(assert (= (mod a 8) b))
+(assert (distinct b (+ (* 2 a) (* (- 1) (int.pow2 b)) (* a a))))
 (check-sat)

@@ -1,3 +1,5 @@
-(declare-fun a () (Set Int))
-(assert (set.member (int.pow2 (set.choose a)) (set.minus a (set.singleton 1))))
+(declare-fun a () Int)
+(declare-fun b () Int)
+(assert (= 0 (int.log2 a)))
+(assert (> 0.0 (cos (to_real b))))
 (check-sat)

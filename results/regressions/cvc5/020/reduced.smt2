@@ -1,5 +1,3 @@
-(declare-fun a () Real)
-(declare-fun b () Real)
-(assert (> (* a b) 0.0))
-(assert (not (> (- b a) (* a b a))))
+(declare-fun a () (Set Int))
+(assert (set.member (int.pow2 (set.choose a)) (set.minus a (set.singleton 1))))
 (check-sat)
