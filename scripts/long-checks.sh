@@ -15,6 +15,7 @@ failed=()
 scripts/api.sh || failed+=("the library's API")
 scripts/packages.sh || failed+=("the wheel and the packaged crate")
 every_gcc || failed+=("coverage with every GCC")
+MULSTRINGFUZZ_ALL_REPORTS=1 scripts/test.sh reproduction:: || failed+=("the commands of all published defects")
 scripts/fuzz.sh 60 || failed+=("timed fuzzing")
 scripts/coverage.sh || failed+=("our own line coverage")
 for check in "${failed[@]}"; do

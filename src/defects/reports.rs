@@ -12,6 +12,7 @@ pub mod explanation;
 pub(crate) mod issue;
 pub(crate) mod list;
 pub(crate) mod markdown;
+pub(crate) mod names;
 pub mod severity;
 
 pub use candidate::{DefectRecord, DefectState};

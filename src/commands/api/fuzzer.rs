@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use super::defect::{Defect, defects_in};
 use crate::commands::job::fuzz::{self, Afterwards, Asked, Course, known_texts};
+use crate::defects::store::import::Scope;
 use crate::fuzzing::campaign::{Extensions, Feedback, Sample};
 use crate::fuzzing::config::RunOptions;
 use crate::fuzzing::record::format::Summary;
@@ -187,7 +188,7 @@ impl Fuzzer {
     fn fuzz<'a>(&'a self, course: impl FnOnce(Asked<'a>) -> Course<'a>) -> anyhow::Result<Outcome> {
         let mut options = RunOptions {
             variant: self.variant.as_deref().map(str::parse).transpose().map_err(anyhow::Error::msg)?,
-            known: known_texts(&self.known)?,
+            known: known_texts(&self.known, Scope::Unrefuted)?,
             added: Some(self.extensions.names()),
             ..self.options.clone()
         };
@@ -199,6 +200,7 @@ impl Fuzzer {
             has_default_variant: false,
             extensions: self.extensions.clone(),
             known: &self.known,
+            scope: Scope::Unrefuted,
             profiles,
             jobs: self.jobs.get(),
             reserve: afterwards.reserve(true),

@@ -12,6 +12,7 @@ use crate::commands::exit::Status;
 use crate::commands::job::fuzz::{self as job, Afterwards, Asked, Course, known_texts};
 use crate::commands::job::place::first_free;
 use crate::defects::oracle::model_search;
+use crate::defects::store::import::Scope;
 use crate::fuzzing::campaign::Extensions;
 use crate::fuzzing::config::{
     ConfirmSettings, CoverageMode, CoverageSettings, Mutators, ObserveSettings, Rescore, RunOptions, TraceSettings,
@@ -203,7 +204,7 @@ impl Arguments {
     fn options(&self) -> anyhow::Result<RunOptions> {
         let mut options = RunOptions {
             learn: self.no_learn.then_some(false),
-            known: known_texts(&self.known)?,
+            known: known_texts(&self.known, self.scope())?,
             target: self.target.as_ref().map(|target| match &self.like {
                 Some(known) => format!("{target} {}", likeness::option(known)),
                 None => target.clone(),
@@ -257,6 +258,7 @@ impl Arguments {
             has_default_variant: false,
             extensions: Extensions::default(),
             known: &self.known,
+            scope: self.scope(),
             profiles: self.profiles.as_deref(),
             jobs: self.jobs().get(),
             reserve: self.afterwards().reserve(!self.no_confirm),
@@ -280,6 +282,11 @@ impl Arguments {
             jobs: self.jobs(),
             profiles: self.profiles.as_deref(),
         }
+    }
+
+    /// A job that fails for regressions must not pass over one that an earlier night had no time to confirm.
+    fn scope(&self) -> Scope {
+        if self.fail_on_regression { Scope::Confirmed } else { Scope::Unrefuted }
     }
 
     fn jobs(&self) -> NonZeroUsize {

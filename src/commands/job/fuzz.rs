@@ -14,6 +14,7 @@ mod suspects;
 use std::path::{Path, PathBuf};
 
 use crate::commands::console::Console;
+use crate::defects::store::import::Scope;
 use crate::fuzzing::campaign::{Extensions, StopReason};
 use crate::fuzzing::record::format::Summary;
 use crate::solvers::solver::process::Interrupt;
@@ -46,8 +47,8 @@ pub(crate) struct Fuzzed {
 }
 
 /// The patterns at the paths of `--known`, as settings hold them.
-pub(crate) fn known_texts(paths: &[PathBuf]) -> anyhow::Result<Option<Vec<String>>> {
-    let texts: Vec<String> = super::patterns::patterns_at(paths)?.iter().map(ToString::to_string).collect();
+pub(crate) fn known_texts(paths: &[PathBuf], scope: Scope) -> anyhow::Result<Option<Vec<String>>> {
+    let texts: Vec<String> = super::patterns::patterns_within(paths, scope)?.iter().map(ToString::to_string).collect();
     Ok((!texts.is_empty()).then_some(texts))
 }
 

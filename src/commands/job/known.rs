@@ -7,6 +7,7 @@ use super::input::parsed;
 use super::instances::sorted;
 use super::patterns::{lessons_in, script_in};
 use super::recorded::recorded;
+use crate::defects::store::import::Scope;
 use crate::defects::store::views::INSTANCE;
 use crate::defects::store::views::{CLUSTERS, JSON};
 use crate::defects::store::{Store, import};
@@ -16,18 +17,18 @@ use crate::support::storage::names;
 ///
 /// # Errors
 /// A path that cannot be read, or a damaged record.
-pub(super) fn add_known(store: &mut Store, path: &Path) -> anyhow::Result<()> {
+pub(super) fn add_known(store: &mut Store, path: &Path, scope: Scope) -> anyhow::Result<()> {
     let path = whole_record(path);
     if Results::Run.are_in(path) {
-        import::as_known(store, &import::of_run(path, &recorded(path)?.0.store_setting())?, path);
+        import::as_known(store, &import::of_run(path, &recorded(path)?.0.store_setting())?, path, scope);
         let is_triage = |it: &&PathBuf| {
             it.is_dir() && it.file_name().is_some_and(|it| it.to_string_lossy().starts_with(names::TRIAGE))
         };
         for triage in sorted(path)?.iter().filter(is_triage) {
-            Store::read(triage)?.inspect(|other| import::as_known(store, other, path));
+            Store::read(triage)?.inspect(|other| import::as_known(store, other, path, scope));
         }
     } else if Results::Store.are_in(path) {
-        Store::read(path)?.inspect(|other| import::as_known(store, other, path));
+        Store::read(path)?.inspect(|other| import::as_known(store, other, path, scope));
     } else if path.is_dir() {
         // A hunt's scripts are not slow, and the other folders of an older triage have quick relatives too.
         let only: Option<&[&str]> =
@@ -35,7 +36,7 @@ pub(super) fn add_known(store: &mut Store, path: &Path) -> anyhow::Result<()> {
         // The script that a defect was found in may have a second cause.
         let is_reduced = path.join(names::REDUCED).exists();
         for below in entries(path, only)?.iter().filter(|it| !(is_reduced && it.ends_with(INSTANCE))) {
-            add_known(store, below)?;
+            add_known(store, below, scope)?;
         }
     } else if let Some(lessons) = lessons_in(path)? {
         for core in lessons.iter().filter_map(|lesson| lesson.core.as_ref()) {

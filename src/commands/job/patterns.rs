@@ -11,6 +11,7 @@ use super::input::{read, read_script};
 use super::instances::scripts_at;
 use super::known::whole_record;
 use crate::defects::known::{self, Pattern};
+use crate::defects::store::import::Scope;
 use crate::defects::store::views::INSTANCE;
 use crate::defects::store::views::{CLUSTERS, ISSUE};
 use crate::fuzzing::record::Lesson;
@@ -32,9 +33,14 @@ pub(super) struct KnownAt {
 /// # Errors
 /// As [`known_at`].
 pub(crate) fn patterns_at(paths: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
+    patterns_within(paths, Scope::Unrefuted)
+}
+
+/// Those of [`patterns_at`] whose causes lie in a scope.
+pub(super) fn patterns_within(paths: &[PathBuf], scope: Scope) -> anyhow::Result<Vec<Pattern>> {
     let mut all = Vec::new();
     for path in paths {
-        let KnownAt { patterns, unlearned } = known_at(path)?;
+        let KnownAt { patterns, unlearned } = known_at(path, scope)?;
         all.extend(patterns);
         all.extend(whole_scripts(&unlearned)?);
     }
@@ -45,7 +51,7 @@ pub(crate) fn patterns_at(paths: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
 ///
 /// # Errors
 /// A path that cannot be read, a file that holds no pattern, or a folder that has neither patterns nor results.
-pub(super) fn known_at(path: &Path) -> anyhow::Result<KnownAt> {
+pub(super) fn known_at(path: &Path, scope: Scope) -> anyhow::Result<KnownAt> {
     let path = whole_record(path);
     if !path.is_dir() {
         if script_in(path).is_some() {
@@ -53,7 +59,7 @@ pub(super) fn known_at(path: &Path) -> anyhow::Result<KnownAt> {
         }
         return Ok(KnownAt { patterns: patterns_in(path)?, ..KnownAt::default() });
     }
-    let files = scripts_at(path)?;
+    let mut files = scripts_at(path)?;
     let is_result = |folder: &Path| is_run_or_triage(folder) || Results::Experiment.are_in(folder);
     let (has_results, below) = (is_result(path), super::instances::sorted(path)?);
     // A nightly job's folder is empty at first, and its runs may have no defects.
@@ -63,6 +69,7 @@ pub(super) fn known_at(path: &Path) -> anyhow::Result<KnownAt> {
         "{} has no run, triage, pattern or script in it",
         path.display()
     );
+    files.retain(|file| scope == Scope::Unrefuted || !lies_in(file, CLUSTERS) || is_confirmed(file));
     // The run or triage of HOME/defects/NNN/FILE.
     let home = |file: &Path| file.ancestors().nth(3).map(Path::to_owned);
     let learned: BTreeSet<_> = files.iter().filter(|file| file.ends_with(PATTERN)).map(|file| home(file)).collect();
@@ -77,7 +84,7 @@ pub(super) fn known_at(path: &Path) -> anyhow::Result<KnownAt> {
         } else if file.ends_with(INSTANCE) && !has_beside(REDUCED) && !has_learned && is_confirmed(&file) {
             unreduced.push(file);
         } else if !has_results && file.parent() == Some(path) && !file.ends_with(INSTANCE) && !has_beside(PATTERN) {
-            let KnownAt { patterns, unlearned } = known_at(&file)?;
+            let KnownAt { patterns, unlearned } = known_at(&file, scope)?;
             known.patterns.extend(patterns);
             known.unlearned.extend(unlearned);
         }
@@ -88,13 +95,17 @@ pub(super) fn known_at(path: &Path) -> anyhow::Result<KnownAt> {
 
 /// Whether a script lies in the folder of a confirmed defect, of a run or of a triage.
 fn is_confirmed(file: &Path) -> bool {
-    let is_in = |name: &str| file.ancestors().nth(2).is_some_and(|folder| folder.ends_with(name));
     // Format 1 has no text of an issue.
     let says_so = || {
         let report = read_json::<serde_json::Value>(&file.with_file_name("report.json"));
         report.ok().flatten().is_some_and(|report| !report["confirmed"].is_null())
     };
-    is_in(DEFECTS) || file.with_file_name(ISSUE).is_file() || (is_in(CLUSTERS) && says_so())
+    lies_in(file, DEFECTS) || file.with_file_name(ISSUE).is_file() || (lies_in(file, CLUSTERS) && says_so())
+}
+
+/// Whether a file is FOLDER/NNN/FILE.
+fn lies_in(file: &Path, folder: &str) -> bool {
+    file.ancestors().nth(2).is_some_and(|above| above.ends_with(folder))
 }
 
 fn whole_scripts(files: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
@@ -170,5 +181,9 @@ mod tests {
         assert_eq!(named(folder.path()), ["a"]);
         assert_eq!(named(&cluster.join(PATTERN)), ["a"]);
         assert!(patterns_at(&[cluster.join("reduced.smt2")]).is_err());
+        let confirmed = || patterns_within(&[folder.path().into()], Scope::Confirmed).expect("patterns").len();
+        assert_eq!(confirmed(), 0);
+        std::fs::write(cluster.join(ISSUE), "").expect("a file");
+        assert_eq!(confirmed(), 1);
     }
 }

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::Path;
 
+use serde::{Deserialize, Serialize};
+
 use super::entry::Entry;
 use super::event::{Dismissal, Fact, Found, Reduced, Setting, Stored};
 use super::state::Store;
@@ -69,20 +71,25 @@ pub(crate) fn adopt(store: &mut Store, other: &Store, known: &[Pattern]) {
     }
 }
 
-/// Makes all that `other` has met known: its witnesses, and the candidates that none of those covers. What it has refuted is not
-/// slow, and must not hide a later defect.
-pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path) {
+/// Which causes of an earlier run are known to a later one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Scope {
+    /// All that it has met, so that the later run finds others.
+    #[default]
+    Unrefuted,
+    /// Only those that it has reported, so that none hides a regression that nobody was told of.
+    Confirmed,
+}
+
+/// Makes the causes of `other` known.
+pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path, scope: Scope) {
     // A run has what its own known runs had, so each night would double the list.
     let mut seen: HashSet<u128> =
         store.entries.iter().filter(|it| it.found.is_known).map(|it| canonical_hash(it.script())).collect();
-    for (id, entry) in other.entries.iter().enumerate() {
-        let cause = other.grouping.cause_of(id);
-        let is_covered = cause.is_some_and(|cause| !entry.is_witness() && !other.entries[cause.best].is_refuted());
-        if !is_covered
-            && (entry.is_confirmed() || !entry.is_refuted())
-            && (seen.insert(canonical_hash(entry.script())) || entry.is_confirmed())
-        {
-            let name = match cause.and_then(|cause| cause.number) {
+    for (id, entry) in met(other).filter(|&(id, _)| scope == Scope::Unrefuted || is_reported(other, id)) {
+        if seen.insert(canonical_hash(entry.script())) || entry.is_confirmed() {
+            let name = match other.grouping.cause_of(id).and_then(|cause| cause.number) {
                 _ if entry.found.is_known => entry.found.name.clone(),
                 Some(number) => format!("defect {number:03} of {}", source.display()),
                 None => format!("candidate {} of {}", entry.found.name, source.display()),
@@ -93,6 +100,29 @@ pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path) {
             forms.for_each(|fact| store.note(id, fact));
         }
     }
+}
+
+/// The scripts that [`Scope::Confirmed`] leaves out, the reduced ones first.
+pub(crate) fn unconfirmed(store: &Store) -> Vec<Script> {
+    let mut open: Vec<&Entry> = met(store).filter(|&(id, _)| !is_reported(store, id)).map(|(_, it)| it).collect();
+    open.sort_by_key(|entry| !entry.is_witness());
+    open.into_iter().map(|entry| entry.script().clone()).collect()
+}
+
+/// The witnesses, and the candidates that none of those covers. What is refuted is not slow, and must not hide a later defect.
+fn met(store: &Store) -> impl Iterator<Item = (usize, &Entry)> {
+    store.entries.iter().enumerate().filter(|&(id, entry)| {
+        let cause = store.grouping.cause_of(id);
+        let is_covered = cause.is_some_and(|cause| !entry.is_witness() && !store.entries[cause.best].is_refuted());
+        !is_covered && (entry.is_confirmed() || !entry.is_refuted())
+    })
+}
+
+/// Whether a candidate's cause is confirmed, or was known before.
+fn is_reported(store: &Store, id: usize) -> bool {
+    let cause = store.grouping.cause_of(id);
+    store.entries[id].found.is_known
+        || cause.is_some_and(|cause| cause.known.is_some() || store.entries[cause.best].is_confirmed())
 }
 
 /// Makes the cause of a script in a file known.

@@ -105,8 +105,10 @@ fn a_confirmed_defect_that_is_joined_later_leaves_a_line_that_says_why() {
         store.note(id, Fact::Bisected(culprit.clone()));
     }
     store.group();
-    let list = List::of(&store, None).markdown();
-    assert!(list.contains("Defect 002 is withdrawn: it has the cause of defect 001."), "{list}");
+    let (list, out) = (List::of(&store, None), tempfile::tempdir().expect("a folder"));
+    assert!(list.markdown().contains("Defect 002 is withdrawn: it has the cause of defect 001."), "{list:?}");
+    views::write_triage(&store, &list, out.path()).expect("a triage");
+    assert_eq!(views::withdrawn_in(out.path()), list.withdrawn);
 }
 
 #[test]
@@ -241,7 +243,7 @@ fn witnesses_with_one_shared_operator_are_joined_only_by_their_stacks() {
 #[test]
 fn known_causes_are_not_reported_are_avoided_and_stay_known_the_next_night() {
     let (mut second, mut third) = (of(&[BOTH, PRODUCT]), of(&[AT, ATOMS[4], ATOMS[5]]));
-    import::as_known(&mut second, &of(&[AT]), Path::new("first"));
+    import::as_known(&mut second, &of(&[AT]), Path::new("first"), import::Scope::Confirmed);
     second.group();
     assert_eq!(
         List::of(&second, None).dropped[0].reason.to_string(),
@@ -249,9 +251,22 @@ fn known_causes_are_not_reported_are_avoided_and_stay_known_the_next_night() {
     );
     let without = without_cause(&script(BOTH), &second.avoided()).expect("it has the operator");
     assert!(Signature::of(&without).operators.iter().eq(["str.from_int"]));
-    import::as_known(&mut third, &second, Path::new("second"));
+    import::as_known(&mut third, &second, Path::new("second"), import::Scope::Confirmed);
     third.group();
     assert_eq!(groups(&third), [[2]]);
+}
+
+#[test]
+fn an_unconfirmed_cause_is_either_known_or_left_to_confirm() {
+    let mut first = of(&[AT]);
+    witness(&mut first, NUMBER, |_| {});
+    assert_eq!(import::unconfirmed(&first), [script(NUMBER)]);
+    for (scope, new) in [(import::Scope::Unrefuted, 0), (import::Scope::Confirmed, 1)] {
+        let mut second = of(&[AT, NUMBER]);
+        import::as_known(&mut second, &first, Path::new("first"), scope);
+        second.group();
+        assert_eq!(second.defects().count(), new);
+    }
 }
 
 #[test]

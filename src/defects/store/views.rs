@@ -7,13 +7,15 @@ mod list;
 mod run;
 
 pub(crate) use crate::defects::reports::List;
-pub(crate) use files::{causes_in, pages, write_triage};
+pub(crate) use files::{causes_in, pages, withdrawn_in, write_triage};
 
 pub(crate) use run::{RunFolders, Tally};
 
 /// The list of a triage, for people and for programs.
 pub(crate) const LIST: &str = "triage.md";
 pub(crate) const JSON: &str = "triage.json";
+/// What the issue about all defects has no room for.
+const COMMENTS: &str = "issue-comments";
 /// The folder of a triage's defects.
 pub(crate) const CLUSTERS: &str = "clusters";
 /// In the folder of a defect.

@@ -13,6 +13,7 @@ use crate::commands::job::solvers::provided;
 use crate::commands::job::triage::{Extent, TriageRequest, triaged};
 use crate::defects::hunt::parameters::{FormulaParameters, MutantParameters, StormParameters};
 use crate::defects::reports::List;
+use crate::defects::store::import::Scope;
 use crate::experiments::task::{HuntOrder, Jobs};
 use crate::fuzzing::campaign::{Extensions, Reserve};
 use crate::fuzzing::config::RunOptions;
@@ -65,6 +66,7 @@ impl Jobs for Subcommands<'_> {
             extensions: Extensions::default(),
             profiles: self.profiles,
             known: &[],
+            scope: Scope::Unrefuted,
             jobs: threads.get(),
             reserve: Reserve::default(),
         };

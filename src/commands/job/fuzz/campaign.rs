@@ -9,6 +9,7 @@ use crate::commands::console::Console;
 use crate::commands::job::known::add_known;
 use crate::commands::job::recorded::{load_theories, recorded};
 use crate::compat::run::{migration, old_replay};
+use crate::defects::store::import::Scope;
 use crate::defects::store::{Examine, Store};
 use crate::fuzzing::campaign::{
     Campaign, CampaignError, Extensions, Generators, Report, Reserve, Setup, Source, fragment_of, restore,
@@ -26,7 +27,6 @@ use crate::smt::generator::general::General;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::{Breakpoints, Interrupt, Limits, inherited_limits_below};
 use crate::solvers::trace;
-use crate::support::number::counted;
 use crate::support::storage::{RunDirectory, names};
 use crate::support::threads::thread_pool;
 
@@ -40,6 +40,7 @@ pub(crate) struct Asked<'a> {
     pub(crate) extensions: Extensions,
     /// The paths of `--known`, whose causes a new run leaves out.
     pub(crate) known: &'a [PathBuf],
+    pub(crate) scope: Scope,
     /// A file of further solver profiles.
     pub(crate) profiles: Option<&'a Path>,
     /// Evaluations in flight.
@@ -104,8 +105,8 @@ impl Ground<'_> {
 
 /// Begins a campaign, recorded in `out`.
 pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console: &Console) -> anyhow::Result<Report> {
-    let Asked { options, has_default_variant, extensions, known, profiles, jobs, reserve } = asked;
-    let mut earlier = Earlier::at(known)?;
+    let Asked { options, has_default_variant, extensions, known, scope, profiles, jobs, reserve } = asked;
+    let mut earlier = Earlier::at(known, scope)?;
     let mut config = RunConfig::resolve(RunOptions { seed: options.seed.or(earlier.next_seed), ..options })?;
     if config.added != extensions.names() {
         console.warn("warning: the configuration names parts that a program had added; this run does without them");
@@ -121,18 +122,11 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     extensions.check_generators(&accepted)?;
     let seeds = config.seeds.as_ref().map(|folder| seeds::read(folder, &accepted, console)).transpose()?;
     let mut seeds = seeds.unwrap_or_default();
-    if config.wants_blocks() {
-        let corpus = seeds::of_corpus(&earlier.corpus(&config.generator)?, &accepted);
-        if !corpus.is_empty() {
-            console
-                .say(&format!("the search begins with {} from the corpus of --known", counted(corpus.len(), "script")));
-        }
-        seeds.splice(0..0, corpus);
-    }
+    seeds.splice(0..0, seeds::of_earlier(&earlier, &config, &accepted, console)?);
     let (notes, lines, environment) = (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));
     let mut bench = roles.into_bench(&config, jobs)?;
     let mut store = Store::new(out, bench.session.setting());
-    known.iter().try_for_each(|path| add_known(&mut store, path))?;
+    known.iter().try_for_each(|path| add_known(&mut store, path, scope))?;
     let mut answers = Answers::default();
     let general = bench.general(&config, &mut answers, interrupt)?;
     let code = bench.cover(&config, interrupt)?;

@@ -12,10 +12,12 @@ use crate::commands::job::recorded::recorded;
 use crate::defects::guard::recheck::{KnownDefect, recheck};
 use crate::defects::hunt::likeness::Likeness;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
+use crate::defects::store::import::{self, Scope};
 use crate::defects::store::{Session, Store};
 use crate::fuzzing::record::blocks::read_corpus;
 use crate::fuzzing::record::format::{BlocksRow, Environment};
 use crate::fuzzing::record::read_summary;
+use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::storage::{RunDirectory, names, read_json, read_last_row};
 
@@ -33,6 +35,11 @@ pub(super) struct Earlier {
     /// Those that have a corpus.
     #[serde(skip)]
     corpora: Vec<Corpus>,
+    /// When the latest of them began, and its folder.
+    #[serde(skip)]
+    latest: Option<(u64, PathBuf)>,
+    /// Which of their causes are known. With the confirmed ones only, nothing but a regression fails the job.
+    pub(super) scope: Scope,
     /// Their defects by name.
     pub(super) defects: BTreeMap<String, KnownDefect>,
     /// Their wrong answers, wrong models and crashes: the shape of each, and what similar ones share.
@@ -53,8 +60,8 @@ struct Corpus {
 }
 
 impl Earlier {
-    pub(super) fn at(paths: &[PathBuf]) -> anyhow::Result<Self> {
-        let mut earlier = Earlier::default();
+    pub(super) fn at(paths: &[PathBuf], scope: Scope) -> anyhow::Result<Self> {
+        let mut earlier = Earlier { scope, ..Earlier::default() };
         paths.iter().try_for_each(|path| earlier.add(whole_record(path)))?;
         Ok(earlier)
     }
@@ -65,7 +72,7 @@ impl Earlier {
     }
 
     pub(super) fn write(&self, run: &RunDirectory) -> anyhow::Result<()> {
-        if !self.defects.is_empty() || !self.findings.is_empty() {
+        if !self.defects.is_empty() || !self.findings.is_empty() || self.scope != Scope::default() {
             run.write(FILE, &serde_json::to_vec_pretty(self)?)?;
         }
         Ok(())
@@ -92,6 +99,7 @@ impl Earlier {
             return entries(path, None)?.iter().try_for_each(|below| self.add(below));
         }
         let (config, Environment { started_at, .. }) = recorded(path)?;
+        self.latest = self.latest.take().max(Some((started_at, path.to_owned())));
         if let Some(BlocksRow { blocks, .. }) = read_last_row(&path.join(names::BLOCKS))? {
             self.corpora.push(Corpus { root: path.to_owned(), generator: config.generator, started_at, blocks });
         }
@@ -113,6 +121,13 @@ impl Earlier {
         let roots: BTreeSet<&PathBuf> = chosen.into_iter().flatten().map(|it| &it.root).collect();
         let corpora: Result<Vec<_>, _> = roots.into_iter().map(|root| read_corpus(root)).collect();
         Ok(corpora?.into_iter().flatten().collect())
+    }
+
+    /// The slow scripts that the scope leaves to this run. The latest run has taken over those of the ones before it.
+    pub(super) fn unconfirmed(&self) -> anyhow::Result<Vec<Script>> {
+        let (Scope::Confirmed, Some((_, root))) = (self.scope, &self.latest) else { return Ok(Vec::new()) };
+        let store = import::of_run(root, &recorded(root)?.0.store_setting())?;
+        Ok(import::unconfirmed(&store).iter().map(Script::compacted).collect())
     }
 
     pub(super) fn recheck(

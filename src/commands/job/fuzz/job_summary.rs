@@ -4,6 +4,9 @@ use std::fmt::Write;
 
 use super::earlier::Earlier;
 use super::news::New;
+use crate::defects::reports::names::with_short_names;
+use crate::defects::store::import::Scope;
+use crate::defects::store::views::withdrawn_in;
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::Summary;
 use crate::report::junit::{Case, Outcome, junit};
@@ -23,6 +26,7 @@ pub(super) fn write(
     earlier: &Earlier,
 ) -> anyhow::Result<()> {
     let root = run.root();
+    let short = |text: &str| with_short_names(text, &[&summary.target, &summary.reference]);
     let (regressions, others): (Vec<&New>, Vec<&New>) = news.iter().partition(|it| it.no_regression.is_none());
     let (target, reference, scripts) =
         (plain(&summary.target), plain(&summary.reference), counted(summary.evaluations as usize, "script"));
@@ -57,10 +61,16 @@ pub(super) fn write(
         let _ =
             writeln!(page, "- {name}, because {}: {why} ({})", no_regression.unwrap_or_default(), code(&place(new)));
     }
-    cases.extend(
-        news.iter()
-            .map(|it| Case { name: it.name.clone(), outcome: Outcome::Failed { why: it.why.clone(), text: text(it) } }),
-    );
+    cases.extend(news.iter().map(|new| {
+        let outcome = match new.no_regression.filter(|_| earlier.scope == Scope::Confirmed) {
+            Some(why) => Outcome::Skipped(format!("no regression: {why}")),
+            None => Outcome::Failed { why: short(&new.why), text: text(new) },
+        };
+        Case { name: new.name.clone(), outcome }
+    }));
+    for (number, why) in withdrawn_in(&run.path(names::TRIAGE)) {
+        let _ = writeln!(page, "\nDefect {number:03} is withdrawn: {}.", plain(&why));
+    }
     page += if earlier.defects.is_empty() { "" } else { "\n## Known defects\n\n" };
     for (name, known) in &earlier.defects {
         let (state, outcome) = match (known.fixed, known.returned) {
@@ -74,7 +84,7 @@ pub(super) fn write(
         let _ = writeln!(page, "- {state}: {} ({})", known.cause, plain(name));
         cases.push(Case { name: name.clone(), outcome });
     }
-    run.write("summary.md", page.as_bytes())?;
+    run.write("summary.md", short(&page).as_bytes())?;
     Ok(run.write("junit.xml", junit("fuzz", &cases).as_bytes())?)
 }
 

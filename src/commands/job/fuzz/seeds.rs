@@ -5,15 +5,18 @@ use std::path::Path;
 
 use anyhow::Context;
 
+use super::earlier::Earlier;
 use crate::commands::console::Console;
 use crate::commands::job::input;
 use crate::commands::job::instances::scripts_at;
+use crate::fuzzing::config::RunConfig;
 use crate::smt::operator::seed::normalise_seed;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::smt::smtlib::script::Script;
+use crate::support::number::counted;
 
 /// The dialect in which seeds are recorded: the one that spells every operator.
 const DIALECT: Dialect = Dialect::SmtLib26;
@@ -99,9 +102,29 @@ pub(super) fn texts(seeds: &[(String, Script)]) -> Vec<(String, String)> {
         .collect()
 }
 
-/// The scripts of an earlier run's corpus, with all their commands. One that needs that run's `--theory` files or solvers is left out.
-pub(super) fn of_corpus(corpus: &[(String, String)], fragment: &Fragment) -> Vec<(String, Script)> {
-    corpus.iter().flat_map(recorded).filter(|(_, script)| check_within(script, fragment).is_ok()).collect()
+/// What earlier runs pass on, with all its commands: first what is left to confirm, then the corpus. A script that needs their
+/// `--theory` files or solvers is left out.
+pub(super) fn of_earlier(
+    earlier: &Earlier,
+    config: &RunConfig,
+    fragment: &Fragment,
+    console: &Console,
+) -> anyhow::Result<Vec<(String, Script)>> {
+    let unconfirmed = (1..).map(|number| format!("unconfirmed-{number:03}.smt2")).zip(earlier.unconfirmed()?);
+    let corpus = if config.wants_blocks() { earlier.corpus(&config.generator)? } else { Vec::new() };
+    let parts: [(Vec<_>, _); 2] = [
+        (unconfirmed.collect(), "that the last run of --known had no time to confirm"),
+        (corpus.iter().flat_map(recorded).collect(), "from the corpus of --known"),
+    ];
+    let mut seeds = Vec::new();
+    for (mut scripts, origin) in parts {
+        scripts.retain(|(_, script)| check_within(script, fragment).is_ok());
+        if !scripts.is_empty() {
+            console.say(&format!("the search begins with {} {origin}", counted(scripts.len(), "script")));
+        }
+        seeds.extend(scripts);
+    }
+    Ok(seeds)
 }
 
 /// Seeds from the record.

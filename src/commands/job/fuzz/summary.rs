@@ -7,7 +7,7 @@ use super::earlier::Earlier;
 use crate::commands::job::instances::instances_in;
 use crate::defects::hunt::outcome::names::HELPERS;
 use crate::defects::oracle::suspicion::Suspicion;
-use crate::defects::store::views::{HAS_CAUSE, causes_in};
+use crate::defects::store::views::{HAS_CAUSE, causes_in, withdrawn_in};
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::{Aftermath, EvaluationRow, Summary};
 use crate::fuzzing::record::read_config;
@@ -41,6 +41,8 @@ impl Fuzzed {
     fn text(&self) -> String {
         let mut lines = vec![self.search(), self.defects()];
         lines.extend(self.each_defect());
+        let withdrawn = withdrawn_in(&self.root.join(names::TRIAGE));
+        lines.extend(withdrawn.iter().map(|(number, why)| format!("defect {number:03} is withdrawn: {why}")));
         lines.extend(self.known());
         lines.extend(self.list());
         lines.extend(self.learned());

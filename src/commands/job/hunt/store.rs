@@ -18,6 +18,7 @@ use crate::defects::hunt::{Ended, Found, InternalError, Keeper, Kept, State};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::each_query::Judge;
 use crate::defects::oracle::prover::Prover;
+use crate::defects::reports::names::with_short_names;
 use crate::defects::shape::shape;
 use crate::smt::operator::storm::Bounds;
 use crate::smt::smtlib::dialect::Dialect;
@@ -223,7 +224,8 @@ impl<'a> Store<'a> {
         if !assignment.is_empty() {
             write(&folder, "assignment.smt2", &assignment)?;
         }
-        write(&folder, names::REPORT, &page)?;
+        let solvers: Vec<&str> = self.provers.iter().map(|it| it.name()).collect();
+        write(&folder, names::REPORT, &with_short_names(&page, &solvers))?;
         write(&folder, names::FINDING_JSON, &shown.json(&defect)?)?;
         Ok(defect)
     }

@@ -14,6 +14,7 @@ use crate::commands::job::place::{is_same, is_within};
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
 use crate::defects::known::{self, Pattern};
+use crate::defects::store::import::Scope;
 use crate::defects::store::reuse::{Begun, Inputs};
 use crate::defects::store::views::{CLUSTERS, JSON, LIST};
 use crate::defects::store::{Examine, Found, Session, Store, Stored, import};
@@ -79,7 +80,7 @@ pub(super) fn own_run(args: &TriageRequest) -> Option<PathBuf> {
 pub(super) fn known_patterns(args: &TriageRequest) -> anyhow::Result<Vec<Pattern>> {
     let mut patterns = Vec::new();
     for path in &args.known {
-        patterns.extend(known_at(path)?.patterns);
+        patterns.extend(known_at(path, Scope::Unrefuted)?.patterns);
     }
     let told = runs_of_these_solvers(args).into_iter().map(|run| Ok(recorded(&run)?.0.known));
     let told: Vec<Vec<String>> = told.collect::<anyhow::Result<_>>()?;
@@ -125,7 +126,7 @@ pub(super) fn store(
     interrupt: &Interrupt,
 ) -> anyhow::Result<Store> {
     let mut store = Store::new(&args.out, session.setting());
-    args.known.iter().try_for_each(|path| add_known(&mut store, path))?;
+    args.known.iter().try_for_each(|path| add_known(&mut store, path, Scope::Unrefuted))?;
     if args.inputs.len() == 1 {
         inputs.inherit_known(&mut store);
     }

@@ -7,7 +7,7 @@ use crate::defects::reports::{DefectReport, Evidence, List, Member};
 use crate::support::markdown::{cell, plain};
 use crate::support::number::counted;
 
-/// GitHub refuses an issue of more than 65,536 characters.
+/// GitHub refuses an issue or comment of more than 65,536 characters.
 const MOST_BYTES: usize = 65_000;
 
 struct Text {
@@ -24,8 +24,9 @@ impl List {
         Some(self.text(defect)?.markdown + &stuck.unwrap_or_default())
     }
 
-    /// One issue with each cause once, regressions first. Known limits are left out. `None` if nothing remains.
-    pub(crate) fn combined_issue(&self) -> Option<String> {
+    /// One issue with each cause once, regressions first. Known limits are left out. What an issue has no room for
+    /// follows as comments. There is no text if no defect remains.
+    pub(crate) fn combined_issue(&self) -> Vec<String> {
         let reportable = self.defects.iter().filter(|defect| !defect.cause.known_limit);
         let mut texts: Vec<_> = reportable.filter_map(|defect| Some((defect, self.text(defect)?))).collect();
         texts.sort_by_key(|(_, text)| !text.is_regression);
@@ -48,7 +49,10 @@ impl List {
             );
             sections.push(format!("\n## {number:03}: {}\n", markdown.trim_end()));
         }
-        (!texts.is_empty()).then(|| fitted(table, &sections))
+        if texts.is_empty() {
+            return Vec::new();
+        }
+        split(table.split_inclusive('\n').chain(sections.iter().map(String::as_str)))
     }
 
     fn text(&self, defect: &DefectReport) -> Option<Text> {
@@ -85,25 +89,17 @@ impl List {
     }
 }
 
-/// The table with as many sections as an issue holds.
-fn fitted(mut text: String, sections: &[String]) -> String {
-    let last_line = |count| {
-        format!(
-            "\nAn issue has no room for {}. Each has an `issue.md` in its folder.\n",
-            counted(count, "further defect")
-        )
-    };
-    if text.len() > MOST_BYTES {
-        text.truncate(text[..text.floor_char_boundary(MOST_BYTES)].rfind('\n').map_or(0, |end| end + 1));
-        return text + &last_line(sections.len());
-    }
-    for (done, section) in sections.iter().enumerate() {
-        if text.len() + section.len() > MOST_BYTES {
-            return text + &last_line(sections.len() - done);
+/// As few texts as hold the pieces in their order. Each but the last says that another follows.
+fn split<'a>(pieces: impl Iterator<Item = &'a str>) -> Vec<String> {
+    let (mut full, mut text) = (Vec::new(), String::new());
+    for piece in pieces {
+        if !text.is_empty() && text.len() + piece.len() > MOST_BYTES {
+            full.push(std::mem::take(&mut text) + "\nThe list goes on in the next comment.\n");
         }
-        text += section;
+        text += piece;
     }
-    text
+    full.push(text);
+    full
 }
 
 #[cfg(test)]
@@ -111,9 +107,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_issue_is_never_too_long_for_github_and_says_what_it_lacks() {
-        let text = fitted("table\n".to_owned(), &vec!["x".repeat(20_000); 5]);
-        assert!(text.len() < 65_536 && text.contains("no room for 2 further defects"));
-        assert!(fitted("row\n".repeat(20_000), &[String::new()]).len() < 65_536);
+    fn an_issue_that_is_too_long_for_github_goes_on_in_comments_and_loses_nothing() {
+        let section = "§".repeat(10_000);
+        let texts = split(["table\n"].into_iter().chain([section.as_str(); 7]));
+        assert_eq!(texts.iter().map(|it| it.matches('§').count()).collect::<Vec<_>>(), [30_000, 30_000, 10_000]);
+        assert!(texts.iter().all(|it| it.len() < 65_536));
+        assert_eq!(texts.iter().map(|it| it.ends_with("next comment.\n")).collect::<Vec<_>>(), [true, true, false]);
     }
 }

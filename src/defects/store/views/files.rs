@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use super::{CLUSTERS, INSTANCE, ISSUE, JSON, LIST, List, REPORT, REPORT_JSON, WITNESSES};
+use super::{CLUSTERS, COMMENTS, INSTANCE, ISSUE, JSON, LIST, List, REPORT, REPORT_JSON, WITNESSES};
 use crate::defects::explain::FLAME_GRAPH;
 use crate::defects::reports::CauseReport;
 use crate::defects::reports::DefectReport;
 use crate::defects::reports::benchexec;
+use crate::defects::reports::names::with_short_names;
 use crate::defects::store::event::Dismissal;
 use crate::defects::store::state::Store;
 use crate::solvers::solver::process::Limits;
@@ -27,12 +28,14 @@ pub(super) fn of_defect(store: &Store, list: &List, defect: &DefectReport) -> BT
     let mut files = vec![
         (INSTANCE, defect.as_found.text.clone()),
         (REDUCED, defect.instance.clone()),
-        (REPORT, defect.markdown()),
+        (REPORT, short(store, &defect.markdown())),
         (REPORT_JSON, serde_json::to_string_pretty(defect).unwrap_or_default()),
     ];
     files.extend(defect.pattern.as_ref().map(|pattern| (PATTERN, pattern.text.clone())));
-    files.extend(defect.cause.location.as_ref().and_then(|location| Some((FLAME_GRAPH, location.flame_graph()?))));
-    files.extend(list.issue(defect).map(|text| (ISSUE, text)));
+    files.extend(
+        defect.cause.location.as_ref().and_then(|location| Some((FLAME_GRAPH, short(store, &location.flame_graph()?)))),
+    );
+    files.extend(list.issue(defect).map(|text| (ISSUE, short(store, &text))));
     files.extend(defect.confirmed.as_ref().map(|confirmed| (benchexec::TASK, benchexec::task(REDUCED, confirmed))));
     let mut files: BTreeMap<String, String> = files.into_iter().map(|(name, text)| (name.to_owned(), text)).collect();
     // The list counts a script once, but each of its parts may have a witness.
@@ -56,7 +59,7 @@ pub(crate) fn write_triage(store: &Store, list: &List, out: &Path) -> Result<(),
         rendered::write(&out.join(CLUSTERS).join(name), &of_defect(store, list, defect), &OPTIONAL)?;
     }
     rendered::keep_only(&out.join(CLUSTERS), |name| name.parse::<u32>().is_err() || names.iter().any(|it| it == name))?;
-    let mut files = BTreeMap::from([(LIST.to_owned(), list.markdown()), (JSON.to_owned(), list.json())]);
+    let mut files = BTreeMap::from([(LIST.to_owned(), short(store, &list.markdown())), (JSON.to_owned(), list.json())]);
     for entry in store.entries.iter().filter(|entry| matches!(entry.dismissed, Some(Dismissal::Internal(_)))) {
         let name = internal_errors::file_name(&entry.found.name);
         files.insert(format!("{INTERNAL_ERRORS}/{name}.smt2"), entry.found.text.clone());
@@ -70,8 +73,23 @@ pub(crate) fn write_triage(store: &Store, list: &List, out: &Path) -> Result<(),
         files.insert(benchexec::BENCHMARK.to_owned(), benchmark);
         files.insert(benchexec::PROPERTY.to_owned(), benchexec::PROPERTY_TEXT.to_owned());
     }
-    files.extend(list.combined_issue().map(|text| (ISSUE.to_owned(), text)));
-    rendered::write(out, &files, &[ISSUE, benchexec::BENCHMARK, benchexec::PROPERTY])
+    let names = std::iter::once(ISSUE.to_owned()).chain((1..).map(|number| format!("{COMMENTS}/{number}.md")));
+    files.extend(names.zip(list.combined_issue().iter().map(|text| short(store, text))));
+    rendered::write(out, &files, &[ISSUE, COMMENTS, benchexec::BENCHMARK, benchexec::PROPERTY])
+}
+
+fn short(store: &Store, text: &str) -> String {
+    let conditions = &store.setting().conditions;
+    with_short_names(text, &[&conditions.target, &conditions.reference])
+}
+
+/// Why each defect that the triage in `out` had once confirmed is no longer listed.
+pub(crate) fn withdrawn_in(out: &Path) -> BTreeMap<u32, String> {
+    #[derive(serde::Deserialize)]
+    struct Listed {
+        withdrawn: BTreeMap<u32, String>,
+    }
+    read_json::<Listed>(&out.join(JSON)).ok().flatten().map(|it| it.withdrawn).unwrap_or_default()
 }
 
 /// The files of the triage in `out` that people read: the list, then the reports of the defects with these numbers.

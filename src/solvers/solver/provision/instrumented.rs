@@ -178,7 +178,7 @@ impl Build {
         folder: &Path,
         compiler: &Compiler,
     ) -> Result<Self, ProvisionError> {
-        let download = pypi::download(setup, package, release, Kind::Source)?;
+        let download = pypi::download(setup, package, release, Kind::Source, false)?;
         (setup.progress)(Step::Stage(&format!(
             "unpacking and configuring {package} {release} for {}",
             compiler.banner

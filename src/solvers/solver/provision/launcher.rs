@@ -65,6 +65,11 @@ fn recipe(launcher: Launcher) -> (&'static str, Recipe) {
     }
 }
 
+/// Whether it runs without Python.
+pub(super) fn is_compiled(launcher: Launcher) -> bool {
+    matches!(recipe(launcher).1, Recipe::C(_))
+}
+
 /// All that decides what is installed.
 fn hash(recipe: &Recipe) -> String {
     match recipe {

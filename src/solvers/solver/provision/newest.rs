@@ -1,12 +1,13 @@
 //! The newest release of a package: asked for at `setup`, and remembered, so that a name without a version means the same
 //! until the next one.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use serde::Deserialize;
 
+use super::pypi::COMMON_PYTHON;
 use super::{Cache, ProvisionError, Setup, Step, provide, record, tool};
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
@@ -100,22 +101,33 @@ pub(super) fn version_of(release: &Version) -> Version {
 
 /// The versions of a package of the Python package index that have a wheel for this machine, oldest first.
 pub(crate) fn releases(package: &str, interrupt: &Interrupt) -> Result<Vec<Version>, ProvisionError> {
+    // A new Python lacks the wheels of old releases, and an old one those of new releases.
+    let mut versions = match [None, Some(COMMON_PYTHON)].map(|python| listed(package, python, interrupt)) {
+        [Ok(own), Ok(common)] => [own, common].concat(),
+        [Err(error), Err(_)]
+        | [Err(error @ ProvisionError::Interrupted), _]
+        | [_, Err(error @ ProvisionError::Interrupted)] => {
+            return Err(error);
+        }
+        [Ok(some), _] | [_, Ok(some)] => some,
+    };
+    versions.sort();
+    versions.dedup();
+    Ok(versions)
+}
+
+fn listed(package: &str, python_version: Option<&str>, interrupt: &Interrupt) -> Result<Vec<Version>, ProvisionError> {
     let purpose = format!("list the releases of {package}");
-    let command = tool::python(&purpose)?.args([
-        "-m",
-        "pip",
-        "--disable-pip-version-check",
-        "index",
-        "versions",
-        "--only-binary=:all:",
-        package,
-    ]);
+    let command = tool::python(&purpose)?
+        .args(["-m", "pip", "--disable-pip-version-check", "index", "versions", "--only-binary=:all:"])
+        .args(python_version)
+        .arg(package);
     let output = tool::succeed(command, &purpose, interrupt)?.stdout_text();
     let Some(listed) = output.lines().find_map(|line| line.strip_prefix("Available versions:")) else {
         return Err(ProvisionError::ToolFailed { purpose, exit: "no list of versions".to_owned(), output });
     };
     let versions = listed.split(',').filter_map(|it| it.trim().split(".post").next()?.parse().ok());
-    Ok(versions.map(|it| version_of(&it)).collect::<BTreeSet<_>>().into_iter().collect())
+    Ok(versions.map(|it| version_of(&it)).collect())
 }
 
 #[cfg(test)]

@@ -7,6 +7,9 @@ use super::archive::{Kind, check_hash, hash_file, move_into_place, unpack};
 use super::{Cache, ProvisionError, Setup, Step, launcher, record, tool};
 use crate::solvers::solver::profile::{Launcher, Profile};
 
+/// Has pip take the wheels of a Python for which nearly every release has one.
+pub(super) const COMMON_PYTHON: &str = "--python-version=3.11";
+
 /// A downloaded and verified file.
 pub(super) struct Download {
     pub(super) file: PathBuf,
@@ -29,7 +32,8 @@ pub(super) fn provide(
     launcher: Option<Launcher>,
     profile: &Profile,
 ) -> Result<(), ProvisionError> {
-    let folder = unpacked(setup, package, release)?;
+    let fits_any_python = launcher.is_some_and(launcher::is_compiled);
+    let folder = unpacked(setup, package, release, fits_any_python)?;
     let _lock = setup.cache.lock(&format!("{package}-{release}"), setup)?;
     if let Some(launcher) = launcher {
         launcher::install(setup, &folder, launcher)?;
@@ -38,11 +42,16 @@ pub(super) fn provide(
 }
 
 /// Downloads and unpacks the wheel of `package`, unless it is there. Returns its folder.
-pub(super) fn unpacked(setup: &Setup<'_>, package: &str, release: &str) -> Result<PathBuf, ProvisionError> {
+pub(super) fn unpacked(
+    setup: &Setup<'_>,
+    package: &str,
+    release: &str,
+    fits_any_python: bool,
+) -> Result<PathBuf, ProvisionError> {
     let folder = place(setup.cache, package, release);
     let _lock = setup.cache.lock(&format!("{package}-{release}"), setup)?;
     if !folder.is_dir() {
-        let download = download(setup, package, release, Kind::Wheel)?;
+        let download = download(setup, package, release, Kind::Wheel, fits_any_python)?;
         (setup.progress)(Step::Stage(&format!("unpacking {package} {release}")));
         let unpacked = setup.cache.temporary()?;
         unpack(setup, &download.file, unpacked.path(), Kind::Wheel)?;
@@ -52,42 +61,60 @@ pub(super) fn unpacked(setup: &Setup<'_>, package: &str, release: &str) -> Resul
     Ok(folder)
 }
 
-/// Downloads `package`. Its hash must be the pinned one, or else that of the first download on this machine.
+/// Downloads `package`. Its hash must be the pinned one, or else that of the first download on this machine. A wheel
+/// `fits_any_python` if we use only its libraries.
 pub(super) fn download(
     setup: &Setup<'_>,
     package: &str,
     release: &str,
     kind: Kind,
+    fits_any_python: bool,
 ) -> Result<Download, ProvisionError> {
     let purpose = format!("download {package} {release}");
-    let python = tool::python(&purpose)?;
     (setup.progress)(Step::Stage(&format!("downloading {package} {release} ({})", kind.name())));
     let folder = setup.cache.temporary()?;
     let pinned = setup.profiles.pin(package, release, kind.name());
+    let (requirements, files) = (folder.path().join("requirements.txt"), folder.path().join("files"));
+    let fetch = |requirement: &str, python_version: Option<&str>| {
+        fs::write(&requirements, requirement).map_err(|source| ProvisionError::files(&requirements, source))?;
+        let command = tool::python(&purpose)?
+            .args([
+                "-m",
+                "pip",
+                "--disable-pip-version-check",
+                "--quiet",
+                "download",
+                "--no-deps",
+                "--progress-bar=off",
+            ])
+            .arg("--dest")
+            .arg(&files)
+            .arg("--requirement")
+            .arg(&requirements)
+            .arg(match kind {
+                Kind::Wheel => "--only-binary=:all:".to_owned(),
+                // Only this package: its build tools may be wheels.
+                Kind::Source => format!("--no-binary={package}"),
+            })
+            .args(pinned.map(|_| "--require-hashes"))
+            .args(python_version);
+        tool::succeed(command, &purpose, setup.interrupt).map(drop)
+    };
+    let exact = format!("{package}=={release}\n");
     let requirement = match pinned {
         Some(sha256) => format!("{package}=={release} --hash=sha256:{sha256}\n"),
-        None if release.contains(char::is_alphabetic) => format!("{package}=={release}\n"),
+        None if release.contains(char::is_alphabetic) => exact.clone(),
         // Some versions were only published again, as 4.8.0.0.post1.
         None => format!("{package}>={release},<={release}.post99\n"),
     };
-    let requirements = folder.path().join("requirements.txt");
-    fs::write(&requirements, requirement).map_err(|source| ProvisionError::files(&requirements, source))?;
-    let files = folder.path().join("files");
-    let mut command = python
-        .args(["-m", "pip", "--disable-pip-version-check", "--quiet", "download", "--no-deps", "--progress-bar=off"])
-        .arg("--dest")
-        .arg(&files)
-        .arg("--requirement")
-        .arg(&requirements)
-        .arg(match kind {
-            Kind::Wheel => "--only-binary=:all:".to_owned(),
-            // Only this package: its build tools may be wheels.
-            Kind::Source => format!("--no-binary={package}"),
-        });
-    if pinned.is_some() {
-        command = command.arg("--require-hashes");
+    match fetch(&requirement, None) {
+        // pip takes a yanked release only by `==`, and an old release has no wheel for a new Python.
+        Err(first @ ProvisionError::ToolFailed { .. }) if pinned.is_none() => {
+            let again = fetch(&exact, fits_any_python.then_some(COMMON_PYTHON));
+            again.map_err(|error| if matches!(error, ProvisionError::Interrupted) { error } else { first })?;
+        }
+        fetched => fetched?,
     }
-    tool::succeed(command, &purpose, setup.interrupt)?;
     let file = record::files(&files).into_iter().next().ok_or_else(|| ProvisionError::ToolFailed {
         purpose,
         exit: "no file was downloaded".to_owned(),

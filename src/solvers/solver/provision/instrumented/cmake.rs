@@ -57,7 +57,7 @@ pub(super) fn configure(
     let purpose = "configure Z3";
     fs::create_dir_all(work).map_err(|source| ProvisionError::files(work, source))?;
     header::write(work)?;
-    let cmake = pypi::unpacked(setup, "cmake", CMAKE_RELEASE)?.join("cmake/data/bin/cmake");
+    let cmake = pypi::unpacked(setup, "cmake", CMAKE_RELEASE, false)?.join("cmake/data/bin/cmake");
     // Python's archives come without the right to execute.
     fs::set_permissions(&cmake, fs::Permissions::from_mode(0o755))
         .map_err(|source| ProvisionError::files(&cmake, source))?;

@@ -1,0 +1,94 @@
+//! What fails a nightly job, and that a disturbed run changes no verdict.
+
+use std::os::unix::fs::PermissionsExt;
+use std::time::Duration;
+
+use crate::support::folder::{Folder, has};
+use crate::support::installed::solver;
+use crate::support::timing::{limit_for, option};
+
+/// Z3 5.4.2 answers both. 5.5.0 is slow on the first, and gives up on the second.
+const SLOW: &str = "(declare-const a Int)(declare-const b Int)(declare-const c String)\
+    (assert (not (str.prefixof (str.substr c b a) c)))(check-sat)";
+const GIVES_UP: &str = "(declare-const a Int)(declare-const b (Seq Int))\
+    (assert (not (seq.contains b (seq.++ b (seq.extract b 1 a)))))(check-sat)";
+
+/// Writes `z3`, a release of Z3 that first does `disturbance` on scripts with `word`. `$runs` counts those, from 1.
+fn disturbed(folder: &Folder, release: &str, word: &str, disturbance: &str) {
+    let (runs, z3) = (folder.path("runs"), solver(release).executable);
+    let (runs, z3) = (runs.display(), z3.display());
+    folder.write("runs", "");
+    folder.write(
+        "z3",
+        format!(
+            "#!/bin/sh\nfor last; do :; done\n\
+             if grep -qs {word} -- \"$last\"; then echo >>'{runs}'; runs=$(wc -l <'{runs}'); {disturbance}; fi\n\
+             exec '{z3}' \"$@\"\n"
+        ),
+    );
+    std::fs::set_permissions(folder.path("z3"), PermissionsExt::from_mode(0o755)).expect("an executable");
+}
+
+/// A folder with Z3 5.5.0 as `build/z3`, and the command of a night that runs little besides its seeds.
+fn nights() -> (Folder, String) {
+    let folder = Folder::new(SLOW, &["z3@5.4.2", "z3@5.5.0"]);
+    for name in ["nights", "build"] {
+        std::fs::create_dir(folder.path(name)).expect("a folder");
+    }
+    folder.link("build/z3", "z3@5.5.0");
+    folder.write("easy.smt2", "(declare-const a String)(assert (= a \"b\"))(check-sat)");
+    let limit = option(limit_for("z3@5.4.2", SLOW, Duration::from_secs(1)));
+    let fuzz = format!(
+        "fuzz --target ./build/z3 --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} --evaluations 1 --jobs 1 \
+         --no-hunt --known nights"
+    );
+    (folder, fuzz)
+}
+
+#[test]
+fn a_regression_that_one_night_did_not_confirm_fails_the_next() {
+    let (folder, fuzz) = nights();
+    folder.run(&format!("{fuzz} --fail-on-regression --seeds a.smt2 --no-confirm --out nights/1"));
+    has(&folder.read("nights/1/summary.md"), &["# 0 new defects", "1 further candidate"]);
+
+    let said = folder.ends(1, &format!("{fuzz} --fail-on-regression --seeds easy.smt2 --out nights/2"));
+    has(&said, &["1 script that the last run of --known had no time to confirm"]);
+    has(&folder.read("nights/2/summary.md"), &["1 regression", "str.prefixof", "\nbuild/z3@5.5.0 against z3@5.4.2"]);
+    assert!(folder.read("nights/2/defects/001/issue.md").starts_with("build/z3@5.5.0 gives no answer"));
+
+    folder.run(&format!("{fuzz} --fail-on-regression --seeds a.smt2 --out nights/3"));
+}
+
+#[test]
+fn fail_on_defect_fails_once_and_takes_every_earlier_candidate_as_known() {
+    let (folder, fuzz) = nights();
+    let fuzz = format!("{fuzz} --fail-on-defect --seeds a.smt2");
+    folder.ends(1, &format!("{fuzz} --out nights/1"));
+    folder.run(&format!("{fuzz} --out nights/2"));
+
+    std::fs::remove_dir_all(folder.path("nights")).expect("a folder");
+    std::fs::create_dir(folder.path("nights")).expect("a folder");
+    folder.run(&format!("{fuzz} --no-confirm --out nights/1"));
+    folder.run(&format!("{fuzz} --out nights/2"));
+}
+
+#[test]
+fn one_slow_run_does_not_lose_a_defect_on_which_the_target_gives_up() {
+    let folder = Folder::new(GIVES_UP, &["z3@5.4.2", "cvc5@1.4.2"]);
+    disturbed(&folder, "z3@5.5.0", "seq.extract", "[ $runs != 1 ] || while :; do :; done");
+    let limit = option(limit_for("z3@5.4.2", GIVES_UP, Duration::from_secs(2)));
+    folder.run(&format!(
+        "triage a.smt2 --target ./z3 --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} --no-explain --jobs 1 \
+         --out out"
+    ));
+    has(&folder.read("out/clusters/001/report.json"), &[r#""kind": "gives-up""#]);
+}
+
+#[test]
+fn z3_does_not_pass_a_test_by_a_run_in_which_a_time_slice_went_by_without_work() {
+    let folder = Folder::new(SLOW, &[]);
+    disturbed(&folder, "z3@5.4.2", "str.prefixof", "sleep 2");
+    has(&folder.ends(1, "regress a.smt2 --target ./z3"), &["ERROR", "the machine is too busy"]);
+    disturbed(&folder, "z3@5.4.2", "str.prefixof", "[ $runs != 1 ] || sleep 2");
+    has(&folder.run("regress a.smt2 --target ./z3"), &["passes 1 of 1"]);
+}
