@@ -60,7 +60,7 @@ jobs:
       - if: ${{ failure() && steps.fuzz.outcome == 'failure' }}
         run: |
           test -d "$NIGHT" || exit 0
-          mulstringfuzz export "$NIGHT" --format z3 --out new-tests
+          mulstringfuzz export "$NIGHT" --format z3 --reference z3@5.4.2 --out new-tests
       - if: failure()
         uses: actions/upload-artifact@v6
         with:

@@ -18,7 +18,7 @@ use crate::solvers::solver::process::Interrupt;
 pub(crate) const EXIT_CODES: &str = "\
 Exit codes:
   0    done
-  1    defects were found (only with regress or --fail-on-defect)
+  1    defects were found (only with regress, --fail-on-defect or --fail-on-regression)
   2    usage error or bad input
   3    a solver is missing or unusable
   4    results could not be written

@@ -160,7 +160,8 @@ fn a_night_fails_only_for_a_new_cause_and_bisect_names_its_commit() {
     }
 
     has(&folder.ends(1, &format!("{fuzz} --target ./z1 --out nights/4")), &["fails again: defect 001 of nights/0"]);
-    has(&folder.read("nights/4/summary.md"), &["1 fixed defect back"]);
+    has(&folder.read("nights/4/summary.md"), &["1 fixed defect back", "; returned/001.smt2\n", "str.from_int"]);
+    has(&folder.ends(1, &format!("regress nights/4 --target ./z1 --limit {limit}")), &["FAIL  nights/4/returned/001"]);
     folder.run(&format!("{fuzz} --target ./z1 --out nights/5"));
 
     folder.write("repo/build", "");

@@ -51,12 +51,19 @@ fn a_regression_that_one_night_did_not_confirm_fails_the_next() {
     folder.run(&format!("{fuzz} --fail-on-regression --seeds a.smt2 --no-confirm --out nights/1"));
     has(&folder.read("nights/1/summary.md"), &["# 0 new defects", "1 further candidate"]);
 
+    // This run takes it as known, and so neither tries nor reports it.
+    folder.run(&format!("{fuzz} --seeds easy.smt2 --out nights/1a"));
+
     let said = folder.ends(1, &format!("{fuzz} --fail-on-regression --seeds easy.smt2 --out nights/2"));
-    has(&said, &["1 script that the last run of --known had no time to confirm"]);
-    has(&folder.read("nights/2/summary.md"), &["1 regression", "str.prefixof", "\nbuild/z3@5.5.0 against z3@5.4.2"]);
+    has(&said, &["that the runs of --known left unconfirmed"]);
+    has(
+        &folder.read("nights/2/summary.md"),
+        &["1 regression", "str.prefixof", "gives no answer in", "\nbuild/z3@5.5.0 against z3@5.4.2"],
+    );
     assert!(folder.read("nights/2/defects/001/issue.md").starts_with("build/z3@5.5.0 gives no answer"));
 
-    folder.run(&format!("{fuzz} --fail-on-regression --seeds a.smt2 --out nights/3"));
+    let said = folder.run(&format!("{fuzz} --fail-on-regression --seeds a.smt2 --out nights/3"));
+    assert!(!said.contains("left unconfirmed"), "{said}");
 }
 
 #[test]

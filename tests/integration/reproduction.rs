@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use mulstringfuzz::solver::process::{Command, Interrupt, Limits, run};
+use mulstringfuzz::solver::process::{Command, Interrupt, Limits, Run, Stopped, run};
 
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
@@ -29,8 +29,8 @@ fn blocks<'a>(text: &'a str, language: &str) -> Vec<&'a str> {
     text.split("```").skip(1).step_by(2).filter_map(|block| block.strip_prefix(language)?.strip_prefix('\n')).collect()
 }
 
-/// What shell commands print in a folder that has only these files, with this solver and our program on the `PATH`.
-fn printed(commands: &str, name: &str, files: &[(&str, &str)], seconds: f64) -> String {
+/// Runs shell commands in a folder that has only these files, with this solver and our program on the `PATH`.
+fn shell(commands: &str, name: &str, files: &[(&str, &str)], seconds: f64) -> Run {
     let folder = tempfile::tempdir().expect("a folder");
     for (file, text) in files {
         fs::write(folder.path().join(file), text).expect("a file");
@@ -38,8 +38,15 @@ fn printed(commands: &str, name: &str, files: &[(&str, &str)], seconds: f64) -> 
     let programs = [solver(name).executable, env!("CARGO_BIN_EXE_mulstringfuzz").into()];
     let path = std::env::join_paths(programs.iter().filter_map(|it| it.parent()).chain([Path::new("/usr/bin")]));
     let shell = Command::new("/bin/sh").args(["-c", commands]).env("PATH", path.expect("a PATH"));
-    let ended = run(shell.in_folder(folder.path()), &Limits::cpu(seconds), &Interrupt::new()).expect("a shell");
-    ended.stdout_text() + &ended.stderr_text()
+    run(shell.in_folder(folder.path()), &Limits::cpu(seconds), &Interrupt::new()).expect("a shell")
+}
+
+/// The last answer of a solver's run, `timeout` if it used up its time, or else all that it printed.
+fn result(ended: &Run) -> String {
+    let printed = ended.stdout_text() + &ended.stderr_text();
+    let answer = printed.lines().rfind(|line| ["sat", "unsat", "unknown"].contains(line));
+    let result = if ended.stopped == Some(Stopped::Cpu) { Some("timeout") } else { answer };
+    result.filter(|_| !printed.contains("(error")).unwrap_or(&printed).to_owned()
 }
 
 /// The claims in a defect's folder that its commands do not show.
@@ -58,7 +65,7 @@ fn false_claims(defect: &Path) -> Vec<String> {
         claims.push((target.to_owned(), command, AMPLE, "unknown"));
     } else {
         let seconds: f64 = between(&issue, "- Time: ", " s").expect("a time").parse().expect("a number");
-        claims.push((target.to_owned(), command, SHARE_OF_TIME * seconds, ""));
+        claims.push((target.to_owned(), command, SHARE_OF_TIME * seconds, "timeout"));
     }
     if let Some(rest) = between(&issue, "Last working version: ", ";") {
         let (name, version) = (target.split('@').next().expect("a name"), rest.split(' ').next().expect("a version"));
@@ -68,12 +75,10 @@ fn false_claims(defect: &Path) -> Vec<String> {
     let check = |(name, command, seconds, expected): (String, &str, f64, &str)| {
         let mut said = String::new();
         let holds = (0..ATTEMPTS).any(|_| {
-            said = printed(&format!("exec {command}"), &name, &files, seconds);
-            // Earlier queries may have other answers, and a solver that is stopped says so.
-            said.lines().rfind(|line| ["sat", "unsat", "unknown"].contains(line)).unwrap_or_default() == expected
-                && !said.contains("error")
+            said = result(&shell(&format!("exec {command}"), &name, &files, seconds));
+            said == expected
         });
-        (!holds).then(|| format!("{}: `{command}` of {name} prints {said:?}, not {expected:?}", defect.display()))
+        (!holds).then(|| format!("{}: `{command}` of {name} gives {said:?}, not {expected:?}", defect.display()))
     };
     claims.into_iter().filter_map(check).collect()
 }
@@ -106,7 +111,8 @@ fn the_commands_of_published_wrong_answers_show_them() {
     assert!(!pages.is_empty());
     for page in &pages {
         let files: Vec<_> = ["instance.smt2", "assignment.smt2"].into_iter().zip(blocks(page, "smt2")).collect();
-        let said = printed(&blocks(page, "sh").concat(), between(page, "# ", " ").expect("a solver"), &files, AMPLE);
+        let ended = shell(&blocks(page, "sh").concat(), between(page, "# ", " ").expect("a solver"), &files, AMPLE);
+        let said = ended.stdout_text() + &ended.stderr_text();
         if page.contains("with a model that does not hold") {
             has(&said, &[": false", "an invalid model was generated"]);
         } else {

@@ -130,10 +130,12 @@ fn a_build_with_address_sanitizer_runs_and_its_memory_error_is_a_crash() {
             return WEXITSTATUS(status);
         }"#;
     let z3 = format!("-DZ3=\"{}\"", solver("z3@5.5.0").executable.display());
-    // GCC 12's runtime may not start in a position-independent program on newer kernels.
-    let built = compiled_c("sanitized", source, &["-fsanitize=address", "-no-pie", &z3]);
     let folder = Folder::new("(declare-const n Int)(assert (> n 1))(check-sat)", &[]);
     folder.write("b.smt2", "(declare-const n Int)(assert (> (div n 2) 1))(check-sat)");
-    let said = folder.ends(1, &format!("regress a.smt2 b.smt2 --target '{}'", built.display()));
-    has(&said, &["PASS  a.smt2", "FAIL  b.smt2: crash", "heap-buffer-overflow", " in main"]);
+    for (name, linking) in [("sanitized", "-Wl,-Bdynamic"), ("sanitized-static", "-static-libasan")] {
+        // GCC 12's runtime may not start in a position-independent program on newer kernels.
+        let built = compiled_c(name, source, &["-fsanitize=address", "-no-pie", linking, &z3]);
+        let said = folder.ends(1, &format!("regress a.smt2 b.smt2 --target '{}'", built.display()));
+        has(&said, &["PASS  a.smt2", "FAIL  b.smt2: crash", "heap-buffer-overflow", " in main"]);
+    }
 }

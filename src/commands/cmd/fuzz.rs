@@ -191,8 +191,8 @@ pub(crate) struct Arguments {
     /// Exit with code 1 if a defect is confirmed, or the run's hunt finds target or reference wrong; not for what is --known
     #[arg(long, help_heading = OUTPUT)]
     pub(crate) fail_on_defect: bool,
-    /// Exit with code 1 only for what is new and worse in the target than in the reference
-    #[arg(long, conflicts_with = "replay", help_heading = OUTPUT)]
+    /// Exit with code 1 only for what is new and worse in the target than in the reference; --known then leaves out only confirmed causes
+    #[arg(long, conflicts_with_all = ["replay", "fail_on_defect"], help_heading = OUTPUT)]
     pub(crate) fail_on_regression: bool,
     /// Print the summary as JSON
     #[arg(long, help_heading = OUTPUT)]
@@ -286,7 +286,11 @@ impl Arguments {
 
     /// A job that fails for regressions must not pass over one that an earlier night had no time to confirm.
     fn scope(&self) -> Scope {
-        if self.fail_on_regression { Scope::Confirmed } else { Scope::Unrefuted }
+        match &self.resume {
+            Some(root) => job::scope_of(root),
+            None if self.fail_on_regression => Scope::Confirmed,
+            None => Scope::Unrefuted,
+        }
     }
 
     fn jobs(&self) -> NonZeroUsize {

@@ -52,6 +52,11 @@ pub(crate) fn known_texts(paths: &[PathBuf], scope: Scope) -> anyhow::Result<Opt
     Ok((!texts.is_empty()).then_some(texts))
 }
 
+/// Which causes of `--known` the run in `root` has taken as known.
+pub(crate) fn scope_of(root: &Path) -> Scope {
+    earlier::Earlier::read(root).unwrap_or_default().scope
+}
+
 /// Runs the campaign, then what comes after it; a replay is the campaign alone.
 ///
 /// # Errors

@@ -21,6 +21,9 @@ pub(crate) struct KnownDefect {
     /// Whether it has returned, but the target does not do significantly worse than the reference on other seeds.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) by_luck: bool,
+    /// The script that fails again, as the target reads it.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub(crate) script: String,
     /// How many runs have tried it. The record with the most is the latest.
     #[serde(default)]
     pub(crate) checks: u32,
@@ -40,25 +43,29 @@ pub(crate) fn recheck(
     }
     let mut now = BTreeMap::new();
     for (name, ids) in witnesses {
-        let mut entries = ids.iter().map(|&id| &store.entries()[id]);
-        let cause = entries
-            .clone()
+        let cause = ids
+            .iter()
+            .map(|&id| &store.entries()[id])
             .filter_map(|it| it.signature())
             .min_by_key(|it| it.vagueness())
             .map(|it| it.key().to_string())
             .unwrap_or_default();
         let (was_fixed, checks) = before.get(&name).map_or((false, 0), |it| (it.fixed, it.checks));
-        let fixed = entries.try_fold(true, |fixed, entry| {
-            anyhow::Ok(fixed && passes(entry.script(), was_fixed, session, interrupt)?)
-        })?;
-        let returned = was_fixed && !fixed;
+        let mut failing = None;
+        for script in ids.iter().map(|&id| store.entries()[id].script()) {
+            if failing.is_none() && !passes(script, was_fixed, session, interrupt)? {
+                failing = Some(store.setting().text(script));
+            }
+        }
+        let (fixed, returned) = (failing.is_none(), was_fixed && failing.is_some());
+        let script = failing.filter(|_| returned).unwrap_or_default();
         let by_luck = ids.iter().try_fold(returned, |by_luck, &id| {
             anyhow::Ok(by_luck && session.may_be_luck(store.entries()[id].script(), interrupt)?)
         })?;
         for id in ids.into_iter().filter(|_| fixed) {
             store.note(id, Fact::Dismissed(Dismissal::Answered));
         }
-        now.insert(name, KnownDefect { cause, fixed, returned, by_luck, checks: checks + 1 });
+        now.insert(name, KnownDefect { cause, fixed, returned, by_luck, script, checks: checks + 1 });
     }
     Ok(now)
 }

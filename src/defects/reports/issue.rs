@@ -112,7 +112,7 @@ impl Issue<'_> {
         };
         let times = seconds.join(", ");
         format!(
-            "- Time: {times} of CPU time until it ended or was stopped\n- Memory: {memory}\n- Command: {}",
+            "- Time: {times} of CPU time until it ended or was stopped\n- Memory: {memory}\n- Command: {}, with this script in that file",
             self.command()
         )
     }

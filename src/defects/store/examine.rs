@@ -157,9 +157,7 @@ impl<'a> Work<'a> {
             Purpose::Reductions => return examiner.reduce(entry, self),
             Purpose::Confirmation if step == Step::Confirm => {
                 let judged = self.confirm(entry, examiner)?;
-                // A smaller form that fails does not take back the confirmation of the larger one.
-                let stands = judged.refusal().is_some() && (entry.is_judgement_old || !is_disproved(&judged));
-                let earlier = entry.judged.clone().filter(|_| entry.is_confirmed() && stands);
+                let earlier = entry.judged.clone().filter(|it| entry.is_confirmed() && stands(it, entry, &judged));
                 Some(Fact::Judged(earlier.unwrap_or_else(|| Box::new(judged))))
             }
             Purpose::Confirmation => {
@@ -231,6 +229,15 @@ impl<'a> Work<'a> {
             }
         };
         Ok(Judgement { script, verdict: Some(verdict?), report, comparison })
+    }
+}
+
+/// Whether an earlier confirmation outlasts a later judgement. A smaller form takes back neither a confirmation nor a regression.
+pub(super) fn stands(earlier: &Judgement, entry: &Entry, later: &Judgement) -> bool {
+    let is_regression = |it: &Judgement| it.comparison.as_ref().is_some_and(|it| it.significant);
+    match later.refusal() {
+        Some(_) => entry.is_judgement_old || !is_disproved(later),
+        None => entry.is_judgement_old && is_regression(earlier) && !is_regression(later),
     }
 }
 

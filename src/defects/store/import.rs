@@ -15,6 +15,9 @@ use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::Script;
 use crate::support::storage::RecordError;
 
+/// What the name of a known script begins with if it was in no numbered defect.
+const UNCONFIRMED: &str = "candidate ";
+
 /// The store of a run; a new one with this setting if the run has none. Nothing is written.
 pub(crate) fn of_run(root: &Path, setting: &Setting) -> Result<Store, RecordError> {
     completed(root, Store::read(root)?, setting)
@@ -92,7 +95,7 @@ pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path, scope: S
             let name = match other.grouping.cause_of(id).and_then(|cause| cause.number) {
                 _ if entry.found.is_known => entry.found.name.clone(),
                 Some(number) => format!("defect {number:03} of {}", source.display()),
-                None => format!("candidate {} of {}", entry.found.name, source.display()),
+                None => format!("{UNCONFIRMED}{} of {}", entry.found.name, source.display()),
             };
             let id =
                 store.add(Found { name, script: Stored(entry.script().clone()), is_known: true, ..Found::default() });
@@ -118,11 +121,17 @@ fn met(store: &Store) -> impl Iterator<Item = (usize, &Entry)> {
     })
 }
 
-/// Whether a candidate's cause is confirmed, or was known before.
+/// Whether this run has confirmed a candidate's cause, an earlier one had, or the user has named it.
 fn is_reported(store: &Store, id: usize) -> bool {
-    let cause = store.grouping.cause_of(id);
-    store.entries[id].found.is_known
-        || cause.is_some_and(|cause| cause.known.is_some() || store.entries[cause.best].is_confirmed())
+    let was_told = |id: usize| {
+        let found = &store.entries[id].found;
+        found.is_known && !found.name.starts_with(UNCONFIRMED)
+    };
+    match store.grouping.cause_of(id) {
+        Some(cause) if cause.known.is_some() => cause.members().any(|(member, _)| was_told(member)),
+        Some(cause) => store.entries[cause.best].is_confirmed(),
+        None => was_told(id),
+    }
 }
 
 /// Makes the cause of a script in a file known.

@@ -8,6 +8,7 @@ use proptest::prelude::*;
 use super::masking::hidden;
 use super::views::List;
 use super::*;
+use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::machine::Machine;
 use crate::defects::reports::{Conditions, Culprit, Evidence, Onset};
 use crate::smt::smtlib::dialect::Dialect;
@@ -267,6 +268,35 @@ fn an_unconfirmed_cause_is_either_known_or_left_to_confirm() {
         second.group();
         assert_eq!(second.defects().count(), new);
     }
+    // A run that took it as known has not reported it either.
+    let mut second = of(&[]);
+    import::as_known(&mut second, &first, Path::new("first"), import::Scope::Unrefuted);
+    second.group();
+    assert_eq!(import::unconfirmed(&second), [script(NUMBER)]);
+}
+
+#[test]
+fn a_smaller_script_that_is_no_regression_does_not_replace_one_that_is() {
+    let judged = |target_fails: u32, significant: bool| Judgement {
+        script: Stored(script(AT)),
+        verdict: None,
+        report: Evidence::Markdown(String::new()),
+        comparison: Some(Comparison {
+            other: "quick".into(),
+            forms: 10,
+            are_seeds: true,
+            limit_seconds: 1.0,
+            target_fails,
+            other_fails: 0,
+            significant,
+        }),
+    };
+    let (clear, doubtful) = (judged(7, true), judged(3, false));
+    let reduced_further = Entry { is_judgement_old: true, ..Entry::default() };
+    assert!(examine::stands(&clear, &reduced_further, &doubtful));
+    assert!(!examine::stands(&clear, &reduced_further, &clear));
+    assert!(!examine::stands(&doubtful, &reduced_further, &doubtful));
+    assert!(!examine::stands(&clear, &Entry::default(), &doubtful), "more runs of the same script count");
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Growth of one defect: time against size, target and reference, one panel for each dimension.
 
 use crate::defects::explain::growth::{Along, Growth, Measured, Point};
+use crate::defects::reports::names::with_short_names;
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
 use crate::report::figure::chart::{Axis, Chart, Entry, LETTER, Swatch};
 use crate::report::figure::palette::{Ink, Shape, Stroke, dash};
@@ -19,6 +20,9 @@ const HOLE: f64 = 2.6;
 /// The figure: panels two in a row.
 pub(in crate::report) fn figure(growth: &Growth) -> Figure {
     let panels: Vec<&Along> = growth.dimensions.iter().filter(|along| !along.points.is_empty()).collect();
+    let solvers = [growth.target.as_str(), growth.reference.as_str()];
+    let [target, reference] = solvers.map(|name| with_short_names(name, &solvers));
+    let growth = &Growth { target, reference, ..growth.clone() };
     let Growth { target, reference, limit_seconds, .. } = growth;
     Figure {
         name: "growth",

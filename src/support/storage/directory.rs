@@ -36,6 +36,8 @@ pub mod names {
     pub const REDUCED: &str = "reduced.smt2";
     /// The pattern of what makes that script slow, in the same folder.
     pub const PATTERN: &str = "pattern.smt2";
+    /// The scripts of fixed defects that fail again.
+    pub(crate) const RETURNED: &str = "returned";
     /// Suspicions that are not confirmed, one folder each.
     pub const CANDIDATES: &str = "candidates";
     /// What was learned of candidates.

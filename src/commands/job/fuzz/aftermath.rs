@@ -64,10 +64,7 @@ pub(in crate::commands::job) fn recount(
     }
     job_summary::write(run, summary, &new, unreduced, &earlier)?;
     let regressions = new.iter().filter(|it| it.no_regression.is_none()).count();
-    Ok(Failures {
-        others: wrong + earlier.returned().count(),
-        regressions: regressions + earlier.returned().filter(|(_, it)| !it.by_luck).count(),
-    })
+    Ok(Failures { others: wrong + earlier.returned().count(), regressions: regressions + earlier.regressed().count() })
 }
 
 /// What the run's solver in this role is called in the record of a hunt: its name with its version and options.

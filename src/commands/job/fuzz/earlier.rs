@@ -15,10 +15,11 @@ use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::store::import::{self, Scope};
 use crate::defects::store::{Session, Store};
 use crate::fuzzing::record::blocks::read_corpus;
-use crate::fuzzing::record::format::{BlocksRow, Environment};
+use crate::fuzzing::record::format::{BlocksRow, Environment, Summary};
 use crate::fuzzing::record::read_summary;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
+use crate::support::storage::rendered::write_if_changed;
 use crate::support::storage::{RunDirectory, names, read_json, read_last_row};
 
 const FILE: &str = "earlier.json";
@@ -32,12 +33,10 @@ pub(super) struct Earlier {
     /// How far they came among the smallest scripts.
     #[serde(skip)]
     pub(super) small_scripts: u16,
-    /// Those that have a corpus.
     #[serde(skip)]
-    corpora: Vec<Corpus>,
-    /// When the latest of them began, and its folder.
-    #[serde(skip)]
-    latest: Option<(u64, PathBuf)>,
+    runs: Vec<Run>,
+    /// Whether the run has begun with what they left unconfirmed.
+    takes_over: bool,
     /// Which of their causes are known. With the confirmed ones only, nothing but a regression fails the job.
     pub(super) scope: Scope,
     /// Their defects by name.
@@ -50,19 +49,23 @@ pub(super) struct Earlier {
 
 type Mark = (String, Option<Likeness>);
 
-/// A run with a corpus.
 #[derive(Debug)]
-struct Corpus {
+struct Run {
     root: PathBuf,
     generator: String,
     started_at: u64,
-    blocks: u64,
+    /// `None` if it has no corpus.
+    blocks: Option<u64>,
+    /// Whether it has tried what the runs before it left unconfirmed.
+    has_taken_over: bool,
 }
 
 impl Earlier {
     pub(super) fn at(paths: &[PathBuf], scope: Scope) -> anyhow::Result<Self> {
         let mut earlier = Earlier { scope, ..Earlier::default() };
         paths.iter().try_for_each(|path| earlier.add(whole_record(path)))?;
+        earlier.runs.sort_by_key(|run| run.started_at);
+        earlier.takes_over = scope == Scope::Confirmed && !earlier.runs.is_empty();
         Ok(earlier)
     }
 
@@ -74,6 +77,9 @@ impl Earlier {
     pub(super) fn write(&self, run: &RunDirectory) -> anyhow::Result<()> {
         if !self.defects.is_empty() || !self.findings.is_empty() || self.scope != Scope::default() {
             run.write(FILE, &serde_json::to_vec_pretty(self)?)?;
+        }
+        for (file, _, defect) in self.regressed() {
+            write_if_changed(&run.path(&file), defect.script.as_bytes())?;
         }
         Ok(())
     }
@@ -99,13 +105,17 @@ impl Earlier {
             return entries(path, None)?.iter().try_for_each(|below| self.add(below));
         }
         let (config, Environment { started_at, .. }) = recorded(path)?;
-        self.latest = self.latest.take().max(Some((started_at, path.to_owned())));
-        if let Some(BlocksRow { blocks, .. }) = read_last_row(&path.join(names::BLOCKS))? {
-            self.corpora.push(Corpus { root: path.to_owned(), generator: config.generator, started_at, blocks });
-        }
+        let summary = read_summary(path)?;
+        self.runs.push(Run {
+            root: path.to_owned(),
+            generator: config.generator,
+            started_at,
+            blocks: read_last_row::<BlocksRow>(&path.join(names::BLOCKS))?.map(|row| row.blocks),
+            has_taken_over: taken.takes_over && summary.as_ref().is_some_and(Summary::is_final),
+        });
         // TOML has no larger numbers.
         self.next_seed = self.next_seed.max(Some(config.seed.wrapping_add(1) % (1 << 63)));
-        let generations = read_summary(path)?.map_or(0, |summary| summary.generations);
+        let generations = summary.map_or(0, |summary| summary.generations);
         // After some nights the smallest scripts are worth another try.
         let reached =
             config.screening.map(|it| it.small_skipped.wrapping_add(generations.wrapping_mul(it.small_slots) as u16));
@@ -116,18 +126,22 @@ impl Earlier {
     /// The names and texts of the scripts that a run with this generator begins with. The latest corpus has taken in the
     /// earlier ones, unless its run was cut short, so the one with the most blocks comes too.
     pub(super) fn corpus(&self, generator: &str) -> anyhow::Result<Vec<(String, String)>> {
-        let fitting = || self.corpora.iter().filter(|it| it.generator == generator);
+        let fitting = || self.runs.iter().filter(|it| it.generator == generator && it.blocks.is_some());
         let chosen = [fitting().max_by_key(|it| it.started_at), fitting().max_by_key(|it| it.blocks)];
         let roots: BTreeSet<&PathBuf> = chosen.into_iter().flatten().map(|it| &it.root).collect();
         let corpora: Result<Vec<_>, _> = roots.into_iter().map(|root| read_corpus(root)).collect();
         Ok(corpora?.into_iter().flatten().collect())
     }
 
-    /// The slow scripts that the scope leaves to this run. The latest run has taken over those of the ones before it.
+    /// The slow scripts that the scope leaves to this run, those of the latest run first.
     pub(super) fn unconfirmed(&self) -> anyhow::Result<Vec<Script>> {
-        let (Scope::Confirmed, Some((_, root))) = (self.scope, &self.latest) else { return Ok(Vec::new()) };
-        let store = import::of_run(root, &recorded(root)?.0.store_setting())?;
-        Ok(import::unconfirmed(&store).iter().map(Script::compacted).collect())
+        let first = self.runs.iter().rposition(|run| run.has_taken_over).unwrap_or(0);
+        let mut scripts = Vec::new();
+        for Run { root, .. } in self.runs[first..].iter().rev().filter(|_| self.takes_over) {
+            let store = import::of_run(root, &recorded(root)?.0.store_setting())?;
+            scripts.extend(import::unconfirmed(&store).iter().map(Script::compacted));
+        }
+        Ok(scripts)
     }
 
     pub(super) fn recheck(
@@ -142,6 +156,12 @@ impl Earlier {
 
     pub(super) fn returned(&self) -> impl Iterator<Item = (&String, &KnownDefect)> {
         self.defects.iter().filter(|(_, it)| it.returned)
+    }
+
+    /// The defects that have returned, and not by luck: the file of each in the run's folder, and its name.
+    pub(super) fn regressed(&self) -> impl Iterator<Item = (String, &String, &KnownDefect)> {
+        let numbered = (1..).zip(self.returned().filter(|(_, it)| !it.by_luck));
+        numbered.map(|(number, (name, it))| (format!("{}/{number:03}.smt2", names::RETURNED), name, it))
     }
 
     pub(super) fn has_finding(&self, finding: &Defect) -> bool {

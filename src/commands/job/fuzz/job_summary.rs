@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use super::earlier::Earlier;
 use super::news::New;
+use crate::defects::guard::recheck::KnownDefect;
 use crate::defects::reports::names::with_short_names;
 use crate::defects::store::import::Scope;
 use crate::defects::store::views::withdrawn_in;
@@ -25,67 +26,110 @@ pub(super) fn write(
     unreduced: usize,
     earlier: &Earlier,
 ) -> anyhow::Result<()> {
-    let root = run.root();
     let short = |text: &str| with_short_names(text, &[&summary.target, &summary.reference]);
-    let (regressions, others): (Vec<&New>, Vec<&New>) = news.iter().partition(|it| it.no_regression.is_none());
-    let (target, reference, scripts) =
-        (plain(&summary.target), plain(&summary.reference), counted(summary.evaluations as usize, "script"));
-    let again = match earlier.returned().count() {
-        0 => String::new(),
-        count => format!(", {} back", counted(count, "fixed defect")),
-    };
-    let mut page = format!(
-        "# {}{}{again}\n\n{target} against {reference}: {scripts}, seed {}, stopped by: {}.\n",
-        counted(news.len(), "new defect"),
-        if news.is_empty() { String::new() } else { format!(", {}", counted(regressions.len(), "regression")) },
+    let search = if summary.is_final() { Outcome::Passed } else { Outcome::Skipped(summary.stop_reason.clone()) };
+    let mut page = Page { run, text: heading(summary, news, earlier), cases: Vec::new() };
+    page.text.extend(unexamined(summary, unreduced));
+    page.case("search", search);
+    for new in news.iter().filter(|it| it.no_regression.is_none()) {
+        page.failure(&format!("New {}", new.name), new);
+    }
+    for (file, name, KnownDefect { cause, .. }) in earlier.regressed() {
+        let again =
+            New { name: name.clone(), why: cause.clone(), symptom: None, script: run.path(&file), no_regression: None };
+        page.failure(&format!("Fails again, {}", plain(name)), &again);
+    }
+    page.others(news, earlier.scope);
+    for (number, why) in withdrawn_in(&run.path(names::TRIAGE)) {
+        let _ = writeln!(page.text, "\nDefect {number:03} is withdrawn: {}.", plain(&why));
+    }
+    page.known(earlier);
+    page.coverage();
+    run.write("summary.md", short(&page.text).as_bytes())?;
+    Ok(run.write("junit.xml", short(&junit("fuzz", &page.cases)).as_bytes())?)
+}
+
+fn heading(summary: &Summary, news: &[New], earlier: &Earlier) -> String {
+    let regressions = news.iter().filter(|it| it.no_regression.is_none()).count();
+    let returned = earlier.returned().count();
+    let counts = [
+        Some(counted(news.len(), "new defect")),
+        (!news.is_empty()).then(|| counted(regressions, "regression")),
+        (returned > 0).then(|| format!("{} back", counted(returned, "fixed defect"))),
+    ];
+    format!(
+        "# {}\n\n{} against {}: {}, seed {}, stopped by: {}.\n",
+        counts.into_iter().flatten().collect::<Vec<_>>().join(", "),
+        plain(&summary.target),
+        plain(&summary.reference),
+        counted(summary.evaluations as usize, "script"),
         summary.seed,
         summary.stop_reason
-    );
-    page.extend(unexamined(summary, unreduced));
-    if let Some(Reached { code, missed }) = Reached::read(root) {
-        let _ = writeln!(page, "\n- {}", plain(&code));
-        page.extend(missed.map(|it| format!("- {it}, see `{}`\n", names::CHANGED)));
+    )
+}
+
+/// The text of `summary.md`, and the cases of `junit.xml`.
+struct Page<'a> {
+    run: &'a RunDirectory,
+    text: String,
+    cases: Vec<Case>,
+}
+
+impl Page<'_> {
+    fn case(&mut self, name: &str, outcome: Outcome) {
+        self.cases.push(Case { name: name.to_owned(), outcome });
     }
-    let search = if summary.is_final() { Outcome::Passed } else { Outcome::Skipped(summary.stop_reason.clone()) };
-    let mut cases = vec![Case { name: "search".to_owned(), outcome: search }];
-    let place = |new: &New| new.script.strip_prefix(root).unwrap_or(&new.script).display().to_string();
-    let text = |new: &New| {
+
+    fn place(&self, new: &New) -> String {
+        new.script.strip_prefix(self.run.root()).unwrap_or(&new.script).display().to_string()
+    }
+
+    fn script(&self, new: &New) -> String {
         let script = std::fs::read_to_string(&new.script).ok().filter(|text| text.len() <= MOST_SHOWN);
-        format!("; {}\n{}", place(new), script.unwrap_or_default())
-    };
-    for new in &regressions {
-        let _ = write!(page, "\n## New {}: {}\n\n{}", new.name, new.why, fenced("smt2", &text(new)));
+        format!("; {}\n{}", self.place(new), script.unwrap_or_default())
     }
-    page += if others.is_empty() { "" } else { "\n## Not regressions\n\n" };
-    for new @ New { name, why, no_regression, .. } in others {
-        let _ =
-            writeln!(page, "- {name}, because {}: {why} ({})", no_regression.unwrap_or_default(), code(&place(new)));
+
+    fn failed(&self, new: &New) -> Outcome {
+        let why = new.symptom.as_ref().map_or_else(|| new.why.clone(), |symptom| format!("{symptom}: {}", new.why));
+        Outcome::Failed { why, text: self.script(new) }
     }
-    cases.extend(news.iter().map(|new| {
-        let outcome = match new.no_regression.filter(|_| earlier.scope == Scope::Confirmed) {
-            Some(why) => Outcome::Skipped(format!("no regression: {why}")),
-            None => Outcome::Failed { why: short(&new.why), text: text(new) },
-        };
-        Case { name: new.name.clone(), outcome }
-    }));
-    for (number, why) in withdrawn_in(&run.path(names::TRIAGE)) {
-        let _ = writeln!(page, "\nDefect {number:03} is withdrawn: {}.", plain(&why));
+
+    fn failure(&mut self, title: &str, new: &New) {
+        let symptom = new.symptom.as_ref().map(|it| format!("{it}.\n\n")).unwrap_or_default();
+        let script = fenced("smt2", &self.script(new));
+        let _ = write!(self.text, "\n## {title}: {}\n\n{symptom}{script}", new.why);
+        self.case(&new.name, self.failed(new));
     }
-    page += if earlier.defects.is_empty() { "" } else { "\n## Known defects\n\n" };
-    for (name, known) in &earlier.defects {
-        let (state, outcome) = match (known.fixed, known.returned) {
-            (true, _) => ("**fixed**", Outcome::Passed),
-            (_, true) if known.by_luck => {
-                ("fails again, perhaps by luck", Outcome::Skipped(format!("known: {}", known.cause)))
-            }
-            (_, true) => ("**fails again**", Outcome::Failed { why: known.cause.clone(), text: String::new() }),
-            _ => ("still fails", Outcome::Skipped(format!("known: {}", known.cause))),
-        };
-        let _ = writeln!(page, "- {state}: {} ({})", known.cause, plain(name));
-        cases.push(Case { name: name.clone(), outcome });
+
+    fn others(&mut self, news: &[New], scope: Scope) {
+        for (place, (new, because)) in news.iter().filter_map(|it| Some((it, it.no_regression?))).enumerate() {
+            let (heading, file) = (if place == 0 { "\n## Not regressions\n\n" } else { "" }, code(&self.place(new)));
+            let _ = writeln!(self.text, "{heading}- {}, because {because}: {} ({file})", new.name, new.why);
+            let skipped = Outcome::Skipped(format!("no regression: {because}"));
+            self.case(&new.name, if scope == Scope::Confirmed { skipped } else { self.failed(new) });
+        }
     }
-    run.write("summary.md", short(&page).as_bytes())?;
-    Ok(run.write("junit.xml", junit("fuzz", &cases).as_bytes())?)
+
+    fn known(&mut self, earlier: &Earlier) {
+        let others = earlier.defects.iter().filter(|(_, it)| !it.returned || it.by_luck);
+        for (place, (name, KnownDefect { cause, fixed, returned, .. })) in others.enumerate() {
+            let heading = if place == 0 { "\n## Known defects\n\n" } else { "" };
+            let state = match (fixed, returned) {
+                (true, _) => "**fixed**",
+                (_, true) => "fails again, perhaps by luck",
+                _ => "still fails",
+            };
+            let _ = writeln!(self.text, "{heading}- {state}: {cause} ({})", plain(name));
+            self.case(name, if *fixed { Outcome::Passed } else { Outcome::Skipped(format!("known: {cause}")) });
+        }
+    }
+
+    fn coverage(&mut self) {
+        if let Some(Reached { code, missed }) = Reached::read(self.run.root()) {
+            let _ = writeln!(self.text, "\n## Coverage\n\n- {}", plain(&code));
+            self.text.extend(missed.map(|it| format!("- {it}, see `{}`\n", names::CHANGED)));
+        }
+    }
 }
 
 /// One line on what the run has not listed.

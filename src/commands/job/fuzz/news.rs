@@ -23,6 +23,8 @@ pub(super) struct New {
     pub(super) name: String,
     /// Its cause, as Markdown.
     pub(super) why: String,
+    /// What target and reference do, as Markdown, unless the cause says it.
+    pub(super) symptom: Option<String>,
     pub(super) script: PathBuf,
     /// `None` of a regression.
     pub(super) no_regression: Option<&'static str>,
@@ -39,6 +41,7 @@ pub(super) struct Pair<'a> {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Report {
+    title: Option<String>,
     cause: Option<CauseReport>,
     comparison: Option<Comparison>,
     confirmed: Option<Confirmed>,
@@ -50,7 +53,8 @@ pub(super) fn defects(run: &RunDirectory, pair: Pair<'_>) -> anyhow::Result<Vec<
     let mut all = Vec::new();
     for defect in instances_in(run.root(), false)? {
         let file = run.path(names::DEFECTS).join(&defect.name).join(REPORT_JSON);
-        let Report { cause, comparison, confirmed, severity } = read_json(&file).ok().flatten().unwrap_or_default();
+        let Report { title, cause, comparison, confirmed, severity } =
+            read_json(&file).ok().flatten().unwrap_or_default();
         let no_regression = match (comparison, confirmed) {
             (Some(it), _) if it.is_unstable_in_both() => Some("it is unstable in the reference too"),
             (Some(it), _) if !it.significant => Some("the target answers it with other seeds or names"),
@@ -58,7 +62,8 @@ pub(super) fn defects(run: &RunDirectory, pair: Pair<'_>) -> anyhow::Result<Vec<
             _ => None,
         };
         let why = cause.map_or_else(|| "slow".to_owned(), |it| in_brief(&it));
-        let new = New { name: format!("defect {}", defect.name), why, script: defect.best(), no_regression };
+        let symptom = title.map(|it| plain(&it));
+        let new = New { name: format!("defect {}", defect.name), why, symptom, script: defect.best(), no_regression };
         all.push((severity.map_or(0.0, |it| it.ratio), new));
     }
     all.sort_by(|one, other| other.0.total_cmp(&one.0));
@@ -95,7 +100,13 @@ pub(super) fn findings(hunt: &Path, found: &[&Defect], pair: Pair<'_>, earlier: 
             Some(_) => None,
         };
         let script = first.folder(hunt).join(names::REDUCED);
-        New { name: format!("finding {}", first.number), why: plain(&first.because), script, no_regression }
+        New {
+            name: format!("finding {}", first.number),
+            why: plain(&first.because),
+            symptom: None,
+            script,
+            no_regression,
+        }
     };
     groups.iter().map(new).collect()
 }

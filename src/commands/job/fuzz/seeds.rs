@@ -113,7 +113,7 @@ pub(super) fn of_earlier(
     let unconfirmed = (1..).map(|number| format!("unconfirmed-{number:03}.smt2")).zip(earlier.unconfirmed()?);
     let corpus = if config.wants_blocks() { earlier.corpus(&config.generator)? } else { Vec::new() };
     let parts: [(Vec<_>, _); 2] = [
-        (unconfirmed.collect(), "that the last run of --known had no time to confirm"),
+        (unconfirmed.collect(), "that the runs of --known left unconfirmed"),
         (corpus.iter().flat_map(recorded).collect(), "from the corpus of --known"),
     ];
     let mut seeds = Vec::new();

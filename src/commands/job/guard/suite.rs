@@ -95,7 +95,7 @@ fn gather(path: &Path, files: &mut Vec<PathBuf>) -> anyhow::Result<bool> {
         return Ok(true);
     }
     let mut is_result = has_any(path, &[Results::Run, Results::Triage, Results::Hunt]);
-    let only: Option<&[&str]> = is_result.then_some(&[names::DEFECTS, CLUSTERS, FINDINGS]);
+    let only: Option<&[&str]> = is_result.then_some(&[names::DEFECTS, names::RETURNED, CLUSTERS, FINDINGS]);
     for below in &entries(path, only)? {
         is_result |= gather(below, files)?;
     }

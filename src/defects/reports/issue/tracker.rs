@@ -72,7 +72,7 @@ mod tests {
 
         - Time: 5.0 s, 5.0 s, 5.0 s of CPU time until it ended or was stopped
         - Memory: 81 MB at most
-        - Command: `z3 instance.smt2`
+        - Command: `z3 instance.smt2`, with this script in that file
         - Version: 5.4.1
         - System: A, 2 cores, Debian 12
 
@@ -98,7 +98,7 @@ mod tests {
 
         - Time: 5.0 s, 5.0 s, 5.0 s of CPU time until it ended or was stopped
         - Memory: 81 MB at most
-        - Command: `cv instance.smt2`
+        - Command: `cv instance.smt2`, with this script in that file
 
         Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s
 
@@ -132,7 +132,7 @@ mod tests {
 
         - Time: 5.0 s, 5.0 s, 5.0 s of CPU time until it ended or was stopped
         - Memory: 81 MB at most
-        - Command: `bo instance.smt2`
+        - Command: `bo instance.smt2`, with this script in that file
         - Version: 3.2.4
         - System: A, 2 cores, Debian 12
 

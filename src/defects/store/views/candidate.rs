@@ -8,6 +8,7 @@ use crate::defects::oracle::performance::RunRow;
 use crate::defects::reports::candidate::{
     DefectRecord, DefectState, SearchResult, candidate_report, confirmation_lines, runs_table,
 };
+use crate::defects::reports::names::with_short_names;
 use crate::defects::store::{Dismissal, Entry, Folder, Store};
 
 /// A script of a run, as one of its folders shows it.
@@ -44,6 +45,7 @@ impl<'a> Shown<'a> {
     pub(super) fn candidate_files(&self) -> BTreeMap<String, String> {
         let text = &self.entry.found.text;
         let report = candidate_report(&self.record, self.search, text);
+        let report = with_short_names(&report, &[&self.record.target, &self.record.reference]);
         [(INSTANCE, text.clone()), (RUNS, self.table()), (REPORT, report)]
             .map(|(name, text)| (name.into(), text))
             .into()

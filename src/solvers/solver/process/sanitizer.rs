@@ -7,10 +7,11 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::time::SystemTime;
 
-use object::{Object, ObjectSymbol, ReadCache};
+use memchr::memmem;
+use object::{Object, ObjectSection, ReadCache};
 
-/// The functions that start `AddressSanitizer`, `MemorySanitizer` and `ThreadSanitizer`.
-const STARTS: [&str; 3] = ["__asan_init", "__msan_init", "__tsan_init"];
+/// The functions that start `AddressSanitizer`, `MemorySanitizer` and `ThreadSanitizer`, as a table of names has them.
+const STARTS: [&str; 3] = ["__asan_init\0", "__msan_init\0", "__tsan_init\0"];
 const OPTIONS: &str = "ASAN_OPTIONS";
 
 /// The variable with the sanitizer's options. Solvers leave memory to the system when they end, which is no crash. The user's
@@ -31,6 +32,8 @@ pub(crate) fn is_sanitized(program: &Path) -> bool {
 
 fn starts_sanitizer(file: File) -> bool {
     let bytes = ReadCache::new(file);
-    object::File::parse(&bytes)
-        .is_ok_and(|file| file.dynamic_symbols().any(|it| it.name().is_ok_and(|name| STARTS.contains(&name))))
+    let Ok(file) = object::File::parse(&bytes) else { return false };
+    // A runtime that GCC links statically is named only among the program's own symbols.
+    let mut names = [".dynstr", ".strtab"].into_iter().filter_map(|table| file.section_by_name(table)?.data().ok());
+    names.any(|names| STARTS.iter().any(|start| memmem::find(names, start.as_bytes()).is_some()))
 }
