@@ -92,12 +92,13 @@ pub(crate) fn bisect<'a>(
         tried += 1;
         match history.test(revision, &open.iter().map(|&test| &tests[test]).collect::<Vec<_>>(), interrupt)? {
             Ok(outcomes) => {
-                progress!(
-                    "{}: passes {} of {}",
-                    revisions[revision].name,
-                    outcomes.iter().filter(|it| **it == Outcome::Pass).count(),
-                    counted(open.len(), "script")
-                );
+                let count = |outcome| outcomes.iter().filter(|it| **it == outcome).count();
+                let (name, scripts) = (&revisions[revision].name, counted(open.len(), "script"));
+                let unjudged = match count(Outcome::Error) {
+                    0 => String::new(),
+                    errors => format!("; no verdict on {errors}"),
+                };
+                progress!("{name}: passes {} of {scripts}{unjudged}", count(Outcome::Pass));
                 for (test, outcome) in open.into_iter().zip(outcomes) {
                     bisection.note(test, revision, outcome);
                     // A script that no build takes must not have all commits built.
@@ -134,8 +135,26 @@ fn culprit(finding: Finding, revisions: &[Revision]) -> Result<Culprit, String> 
             subject: revisions[bad].subject.clone(),
             is_merge: revisions[bad].is_merge,
         }),
-        Finding::BadFrom(bad) => Err(format!("{} already fails, so try an older --good", name(bad))),
+        Finding::BadFrom(0) => Err(format!("{} already fails, so try an older --good", name(0))),
+        Finding::BadFrom(bad) => Err(format!(
+            "{} fails, and no earlier revision gave a verdict: repeat the command if the machine was busy, or try an \
+             older --good",
+            name(bad)
+        )),
         Finding::GoodUntil(good) => Err(format!("{} still passes", name(good))),
         Finding::Untested => Err("no revision could be tested; `regress` says why".to_owned()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn revisions_without_a_verdict_are_not_taken_for_bad_ones() {
+        let revisions = ["a", "b"].map(|name| Revision { name: name.to_owned(), subject: None, is_merge: false });
+        let said = |bad| culprit(Finding::BadFrom(bad), &revisions).expect_err("no culprit");
+        assert!(said(0).starts_with("a already fails"));
+        assert!(said(1).starts_with("b fails, and no earlier revision gave a verdict"));
     }
 }
