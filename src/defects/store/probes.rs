@@ -14,16 +14,16 @@ use super::state::Store;
 use crate::defects::oracle::OracleError;
 use crate::defects::reports::expenses::{Expense, Purpose};
 use crate::smt::operator::crossover::conjoined;
-use crate::smt::operator::declarations::{fresh_variable, taken_names, tidy};
+use crate::smt::operator::declarations::tidy;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::TermId;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::random::{FuzzRng, below};
 
-/// Questions before one generation: so many in any case, and so many until there is a difference.
+/// Questions before one generation. Between these numbers, their time decides.
 const LEAST_QUESTIONS: usize = 6;
-const MOST_QUESTIONS: usize = 40;
+const MOST_QUESTIONS: usize = 400;
 /// Most of a question's time is the solver's start, so it has the terms of up to so many fresh scripts.
 const SCRIPTS_PER_QUESTION: usize = 8;
 /// Each subterm is written out, so a question grows with the square of the script.
@@ -62,10 +62,12 @@ pub(crate) fn probes(
         return Ok(Vec::new());
     }
     let (work, avoided) = (Work::new(&[], f64::INFINITY, interrupt), store.avoided());
+    let is_settled = |operator: &str| store.settled().any(|key| key.missing_rewrites.iter().eq([operator]));
     let mut by_operator: BTreeMap<&str, Vec<Script>> = BTreeMap::new();
     for asked in 0..MOST_QUESTIONS {
-        if asked >= LEAST_QUESTIONS && (!by_operator.is_empty() || spent + work.meter.spent().solver_seconds > allowed)
-        {
+        // A first difference may be harmless, so comparing goes on for the share that it has in the long run.
+        let enough = if by_operator.is_empty() { allowed } else { SHARE * searched };
+        if asked >= LEAST_QUESTIONS && spent + work.meter.spent().solver_seconds > enough {
             break;
         }
         let script = (1..SCRIPTS_PER_QUESTION).fold(fresh(rng), |all, _| {
@@ -73,12 +75,12 @@ pub(crate) fn probes(
             let fits = more.logic() == all.logic() && all.tokens() + more.tokens() <= MOST_TOKENS;
             if fits { conjoined(&all, &more) } else { all }
         });
-        for (operator, probe) in examiner.probes(&without_cause(&script, &avoided).unwrap_or(script), &work)? {
+        let probes = examiner.probes(&without_cause(&script, &avoided).unwrap_or(script), &work)?;
+        for (operator, probe) in probes.into_iter().filter(|(operator, _)| !is_settled(operator)) {
             by_operator.entry(operator).or_default().push(probe);
         }
     }
     store.append(Event::Spent(Expense { purpose: Purpose::FirstLooks, spent: work.meter.spent() }));
-    by_operator.retain(|operator, _| !store.settled().any(|key| key.missing_rewrites.iter().eq([operator])));
     let mut probes = Vec::new();
     for _ in 0..PER_OPERATOR {
         let left = by_operator.values_mut().filter(|scripts| !scripts.is_empty());
@@ -89,21 +91,18 @@ pub(crate) fn probes(
     Ok(probes)
 }
 
-/// The probes of some rewrites. Outside strings no context is costly for sure, so the terms around them in the script serve too.
+/// The probes of some rewrites. Where no context is costly for sure, the terms around them in the script serve too.
 pub(super) fn of_rewrite(script: &Script, results: &FxHashMap<TermId, TermId>) -> Vec<Script> {
-    let (mut base, mut taken, mut pairs) = (declarations(script), taken_names(script), Vec::new());
-    let is_of_strings = results.keys().all(|&term| contexts::sort_around(&script.terms, term) == Sort::STRING);
+    let (mut base, mut pairs) = (declarations(script), Vec::new());
+    let has_costly = results.keys().all(|&term| contexts::are_costly(script, term));
     for term in script.terms.subterms(script.assertions()).filter(|&term| script.terms.is_closed(term)) {
         let other = base.terms.substitute(term, |_, it| results.get(&it).copied());
         if other == term {
             continue;
         }
-        pairs.extend((!is_of_strings && script.terms.sort(term) != Sort::REGLAN).then_some((term, other)));
+        pairs.extend((!has_costly && script.terms.sort(term) != Sort::REGLAN).then_some((term, other)));
         if results.contains_key(&term) {
-            let sort = contexts::sort_around(&script.terms, term);
-            let variables = std::array::from_fn(|_| fresh_variable(&mut base, &mut taken, sort));
-            let [ones, others] = [term, other].map(|it| contexts::around(&mut base.terms, it, variables));
-            pairs.extend(ones.into_iter().zip(others));
+            pairs.extend(contexts::around(&mut base, term, other));
         }
     }
     let probe = |(term, other)| {

@@ -1,8 +1,11 @@
 //! Terms with a hole, on which a solver has to search for long. One that proves two terms equal when it is asked to seldom
 //! sees that they are equal in such a context.
 
-use Shape::{Apply, Hole, Variable};
+use Shape::{Apply, Hole, Peer, Variable};
 
+use crate::smt::operator::declarations::{fresh_variable, taken_names};
+use crate::smt::smtlib::fragment::has_bit_vectors;
+use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{TermId, Terms};
 
@@ -10,8 +13,13 @@ use crate::smt::smtlib::term::{TermId, Terms};
 enum Shape {
     Hole,
     Variable(usize),
+    /// A variable of the hole's sort.
+    Peer,
     Apply(&'static str, &'static [Shape]),
 }
+
+/// No solver proves in time that two multipliers of this width are equal.
+const WIDTH: u32 = 32;
 
 const X: Shape = Variable(0);
 const Y: Shape = Variable(1);
@@ -31,18 +39,26 @@ const CONTEXTS: [Shape; 7] = [
 ];
 
 /// These give a term the sort of the variables.
-const CONVERSIONS: [Shape; 4] = [
+const CONVERSIONS: [Shape; 5] = [
     Hole,
     Apply("ite", &[Hole, Z, X]),
     Apply("str.at", &[Z, Hole]),
     Apply("ite", &[Apply("str.in_re", &[Z, Hole]), Z, X]),
+    Apply("ite", &[Apply("=", &[Hole, Peer]), Z, X]),
 ];
 
+#[derive(Clone, Copy, Debug)]
+struct Variables {
+    around: [TermId; 3],
+    peer: TermId,
+}
+
 impl Shape {
-    fn filled(&self, terms: &mut Terms, hole: TermId, variables: [TermId; 3]) -> Option<TermId> {
+    fn filled(&self, terms: &mut Terms, hole: TermId, variables: Variables) -> Option<TermId> {
         match *self {
             Hole => Some(hole),
-            Variable(index) => Some(variables[index]),
+            Variable(index) => Some(variables.around[index]),
+            Peer => Some(variables.peer),
             Apply(name, shapes) => {
                 let arguments: Option<Vec<_>> = shapes.iter().map(|it| it.filled(terms, hole, variables)).collect();
                 terms.applied(name, &arguments?)
@@ -51,19 +67,36 @@ impl Shape {
     }
 }
 
-/// The sort of the variables around an application: that of its theory.
-pub(super) fn sort_around(terms: &Terms, term: TermId) -> Sort {
-    match terms.arguments(term).first().map(|&it| terms.sort(it)) {
+/// The sort of the variables around an application. Strings and wide bit-vectors are costly around a term of any sort. A logic
+/// that has neither leaves only the term's own theory.
+fn sort_around(script: &Script, term: TermId) -> Sort {
+    let terms = &script.terms;
+    let own = match terms.arguments(term).first().map(|&it| terms.sort(it)) {
         Some(Sort::STRING | Sort::REGLAN) => Sort::STRING,
         Some(argument) if terms.sort(term) == Sort::BOOL => argument,
         _ => terms.sort(term),
-    }
+    };
+    let may_widen = script.logic().is_none_or(|logic| has_bit_vectors(logic.as_str()));
+    if own != Sort::STRING && may_widen { Sort::bit_vec(WIDTH) } else { own }
 }
 
-/// The term in each context that takes variables of this sort.
-pub(super) fn around(terms: &mut Terms, term: TermId, variables: [TermId; 3]) -> Vec<TermId> {
-    let converted =
-        |it: &Shape| it.filled(terms, term, variables).filter(|&it| terms.sort(it) == terms.sort(variables[0]));
-    let Some(hole) = CONVERSIONS.iter().find_map(converted) else { return Vec::new() };
-    CONTEXTS.iter().filter_map(|it| it.filled(terms, hole, variables)).collect()
+/// Whether the contexts of an application are costly whatever it is.
+pub(super) fn are_costly(script: &Script, term: TermId) -> bool {
+    [Sort::STRING, Sort::bit_vec(WIDTH)].contains(&sort_around(script, term))
+}
+
+/// An application and its other form in each context. The script gets the variables.
+pub(super) fn around(script: &mut Script, term: TermId, other: TermId) -> Vec<(TermId, TermId)> {
+    let (sort, own, mut taken) = (sort_around(script, term), script.terms.sort(term), taken_names(script));
+    let variables = Variables {
+        around: std::array::from_fn(|_| fresh_variable(script, &mut taken, sort)),
+        peer: fresh_variable(script, &mut taken, own),
+    };
+    let terms = &mut script.terms;
+    let [ones, others] = [term, other].map(|term| {
+        let converted = |it: &Shape| it.filled(terms, term, variables).filter(|&it| terms.sort(it) == sort);
+        let Some(hole) = CONVERSIONS.iter().find_map(converted) else { return Vec::new() };
+        CONTEXTS.iter().filter_map(|it| it.filled(terms, hole, variables)).collect()
+    });
+    ones.into_iter().zip(others).collect()
 }

@@ -19,7 +19,7 @@ use crate::smt::operator::normal::{Opening, opened};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::printer::{PrintOptions, print, print_term};
-use crate::smt::smtlib::script::Script;
+use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::signature::table;
 use crate::smt::smtlib::term::{Head, TermId};
 use crate::solvers::evaluate::runtime::ran_out;
@@ -35,6 +35,8 @@ const END: &str = "end-of-term";
 
 /// The innermost terms that are simplified differently, by operator, each with the reference's result.
 type Differences = BTreeMap<&'static str, Vec<(TermId, String)>>;
+/// A probe with the operator whose rewrite it aims at.
+type Probe = (&'static str, Script);
 
 impl Session {
     /// The operators whose rewrite makes the script quick, and the script with the reference's other rewrites applied.
@@ -91,19 +93,45 @@ impl Session {
         Ok(ran_out(&timed, question.limit))
     }
 
-    /// The probes of each difference in a script.
-    pub(super) fn probes_of(
-        &self,
-        script: &Script,
-        work: &Work<'_>,
-    ) -> Result<Vec<(&'static str, Script)>, OracleError> {
+    /// The probes of each difference in a script. A solver rewrites some operators into others, so a difference may lie in the
+    /// target's result. The probes are then made of that, and one lost rewrite does not become a cause for each such operator.
+    pub(super) fn probes_of(&self, script: &Script, work: &Work<'_>) -> Result<Vec<Probe>, OracleError> {
         let mut probes = Vec::new();
         for (operator, results) in self.differences(script, work)? {
-            for (both, by) in results.chunks(1).filter_map(|it| with_results(script, it, self.references.dialect())) {
-                probes.extend(of_rewrite(&both, &by).into_iter().map(|probe| (operator, probe)));
+            let simplified = self.as_simplified(script, &results, work)?;
+            let inner = self.differences(&simplified, work)?;
+            if inner.is_empty() || inner.contains_key(operator) {
+                probes.extend(self.probes_with(script, operator, &results));
+            } else {
+                probes.extend(inner.iter().flat_map(|(operator, it)| self.probes_with(&simplified, operator, it)));
             }
         }
         Ok(probes)
+    }
+
+    fn probes_with(&self, script: &Script, operator: &'static str, results: &[(TermId, String)]) -> Vec<Probe> {
+        let read = results.chunks(1).filter_map(|it| with_results(script, it, self.references.dialect()));
+        read.flat_map(|(both, by)| of_rewrite(&both, &by)).map(|probe| (operator, probe)).collect()
+    }
+
+    /// A script that has only the target's results for these terms, as far as they can be read.
+    fn as_simplified(
+        &self,
+        script: &Script,
+        results: &[(TermId, String)],
+        work: &Work<'_>,
+    ) -> Result<Script, OracleError> {
+        let terms: Vec<TermId> = results.iter().map(|&(term, _)| term).collect();
+        let ours = self.simplified(self.target.screening(work.interrupt).solver(), script, &terms, work)?;
+        let mut simplified = declarations(script);
+        for (term, result) in terms.into_iter().zip(ours) {
+            if let Some((both, by)) = with_results(&simplified, &[(term, result)], self.references.dialect()) {
+                simplified = both;
+                let mention = simplified.terms.applied("=", &[by[&term], by[&term]]);
+                simplified.commands.extend(mention.map(Command::Assert));
+            }
+        }
+        Ok(simplified)
     }
 
     /// One term for each of these missing rewrites, with what the target and the reference simplify it to.
