@@ -8,6 +8,7 @@ use std::time::Duration;
 use serde_json::Value;
 use tempfile::TempDir;
 
+use crate::support::folder::Folder;
 use crate::support::installed::solver;
 use crate::support::timing::{limit_for, option};
 
@@ -107,6 +108,18 @@ fn the_search_aims_at_the_rewrites_that_the_target_has_lost() {
         ["run", "again"].map(|run| fs::read_to_string(folder.path().join(run).join("evaluations.csv")).expect("rows"));
     let probes: Vec<&str> = run.lines().filter(|row| row.contains(",probe,")).collect();
     assert!(!probes.is_empty() && probes.iter().all(|row| !row.contains(",sat,")) && run == again, "{run}");
+}
+
+#[test]
+fn a_lost_rewrite_of_arrays_makes_its_probes_slow() {
+    let folder = Folder::new("", &["z3@5.4.2", "cvc5", "cvc4@1.8", "z3str3"]);
+    folder.write("one.toml", SPECIFICATION.replace("seq_rewriter::mk_str_itos", "array_rewriter::mk_store_core"));
+    folder.run("experiment run one.toml --scale tiny --out planted");
+    let size = format!("--limit {} --pop 4 --generations 4 --jobs 1", limit());
+    folder.run(&format!("fuzz {SOLVERS} --generator arrays {size} --no-confirm --no-hunt --out run"));
+    let rows = folder.read("run/evaluations.csv");
+    let is_candidate = |row: &str| row.contains(",probe,,timeout,") && row.contains(",unsat,");
+    assert!(rows.lines().any(is_candidate), "{rows}");
 }
 
 #[test]

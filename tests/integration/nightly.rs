@@ -64,6 +64,10 @@ fn a_regression_that_one_night_did_not_confirm_fails_the_next() {
 
     let said = folder.run(&format!("{fuzz} --fail-on-regression --seeds a.smt2 --out nights/3"));
     assert!(!said.contains("left unconfirmed"), "{said}");
+
+    assert!(!folder.run("export nights/2 --format z3 --out tried").contains("not tried"));
+    std::fs::remove_file(folder.path("build/z3")).expect("the build is there");
+    has(&folder.run("export nights/2 --format z3 --out untried"), &["was not tried on a bad version"]);
 }
 
 #[test]

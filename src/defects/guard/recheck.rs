@@ -53,8 +53,9 @@ pub(crate) fn recheck(
         let (was_fixed, checks) = before.get(&name).map_or((false, 0), |it| (it.fixed, it.checks));
         let mut failing = None;
         for script in ids.iter().map(|&id| store.entries()[id].script()) {
-            if failing.is_none() && !passes(script, was_fixed, session, interrupt)? {
+            if !passes(script, was_fixed, session, interrupt)? {
                 failing = Some(store.setting().text(script));
+                break;
             }
         }
         let (fixed, returned) = (failing.is_none(), was_fixed && failing.is_some());

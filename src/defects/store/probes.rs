@@ -19,7 +19,7 @@ use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::TermId;
 use crate::solvers::solver::process::Interrupt;
-use crate::support::random::{FuzzRng, below};
+use crate::support::random::{FuzzRng, below, choose_front};
 
 /// Questions before one generation. Between these numbers, their time decides.
 const LEAST_QUESTIONS: usize = 6;
@@ -36,6 +36,8 @@ const FIRST_SECONDS: f64 = 20.0;
 const SHARE: f64 = 0.03;
 /// It takes these before any share applies.
 const AT_ONCE_SECONDS: f64 = 1.0;
+/// The search waits for the questions, and its budget of wall time does not stop them.
+const MOST_SECONDS_AT_A_TIME: f64 = 2.0;
 
 /// The search that asks for probes.
 pub(crate) struct Probing<'a> {
@@ -62,12 +64,13 @@ pub(crate) fn probes(
         return Ok(Vec::new());
     }
     let (work, avoided) = (Work::new(&[], f64::INFINITY, interrupt), store.avoided());
+    let available = (allowed - spent).min(MOST_SECONDS_AT_A_TIME);
     let is_settled = |operator: &str| store.settled().any(|key| key.missing_rewrites.iter().eq([operator]));
     let mut by_operator: BTreeMap<&str, Vec<Script>> = BTreeMap::new();
     for asked in 0..MOST_QUESTIONS {
-        // A first difference may be harmless, so comparing goes on for the share that it has in the long run.
-        let enough = if by_operator.is_empty() { allowed } else { SHARE * searched };
-        if asked >= LEAST_QUESTIONS && spent + work.meter.spent().solver_seconds > enough {
+        // The first difference may be harmless, so it ends only the second half of the time.
+        let enough = if by_operator.is_empty() { available } else { available / 2.0 };
+        if asked >= LEAST_QUESTIONS && work.meter.spent().solver_seconds > enough {
             break;
         }
         let script = (1..SCRIPTS_PER_QUESTION).fold(fresh(rng), |all, _| {
@@ -81,9 +84,11 @@ pub(crate) fn probes(
         }
     }
     store.append(Event::Spent(Expense { purpose: Purpose::FirstLooks, spent: work.meter.spent() }));
-    let mut probes = Vec::new();
+    let (mut by_operator, mut probes) = (by_operator.into_values().collect::<Vec<_>>(), Vec::new());
+    let served = by_operator.len().min(MOST_PROBES as usize);
+    choose_front(rng, &mut by_operator, served);
     for _ in 0..PER_OPERATOR {
-        let left = by_operator.values_mut().filter(|scripts| !scripts.is_empty());
+        let left = by_operator.iter_mut().filter(|scripts| !scripts.is_empty());
         probes.extend(left.map(|scripts| scripts.swap_remove(below(rng, scripts.len()))));
     }
     probes.truncate(MOST_PROBES as usize);
@@ -95,7 +100,8 @@ pub(crate) fn probes(
 pub(super) fn of_rewrite(script: &Script, results: &FxHashMap<TermId, TermId>) -> Vec<Script> {
     let (mut base, mut pairs) = (declarations(script), Vec::new());
     let has_costly = results.keys().all(|&term| contexts::are_costly(script, term));
-    for term in script.terms.subterms(script.assertions()).filter(|&term| script.terms.is_closed(term)) {
+    let roots = script.assertions().chain(results.keys().copied());
+    for term in script.terms.subterms(roots).filter(|&term| script.terms.is_closed(term)) {
         let other = base.terms.substitute(term, |_, it| results.get(&it).copied());
         if other == term {
             continue;

@@ -232,6 +232,26 @@ fn a_probe_makes_a_string_of_a_term_of_any_other_sort() {
 }
 
 #[test]
+fn a_probe_puts_a_term_of_another_theory_into_a_wide_product_if_its_logic_allows_that() {
+    let probes = |logic: &str| {
+        let text = format!(
+            "(set-logic {logic})(declare-const m (Array Int Int))(assert (= (store m 0 (select m 0)) m))(check-sat)"
+        );
+        let script = parse(&text, "test", &ParseOptions::default()).expect("a script");
+        let sides = script.terms.arguments(script.assertions().next().expect("one"));
+        let probes = probes::of_rewrite(&script, &[(sides[0], sides[1])].into_iter().collect());
+        probes.iter().map(|it| empty(Path::new("")).setting().text(it)).collect::<String>()
+    };
+    let [one, other] = ["(store m 0 (select m 0))", "m"]
+        .map(|term| format!("(bvmul (bvmul var0 (ite (= {term} var3) var2 var0)) var1)"));
+    let wide = probes("ALL");
+    assert!(wide.contains(&format!("(distinct {one} {other})")) && wide.contains("(_ BitVec 32)"), "{wide}");
+    for narrow in ["QF_ALIA", "QF_AUFDTLIA", "HORN"].map(probes) {
+        assert!(narrow.contains("(distinct ") && !narrow.contains("BitVec"), "{narrow}");
+    }
+}
+
+#[test]
 fn witnesses_with_one_shared_operator_are_joined_only_by_their_stacks() {
     for (function, causes) in [("split", 1), ("pivot", 2)] {
         let mut store = empty(Path::new(""));

@@ -363,11 +363,6 @@ fn theories_of(logic: &str) -> Option<Vec<&'static str>> {
     Some(theories)
 }
 
-/// Whether a script of this logic may have bit-vectors.
-pub(crate) fn has_bit_vectors(logic: &str) -> bool {
-    theories_of(logic).is_none() || logic.contains("BV")
-}
-
 /// The bounds of `re.range`.
 fn literals_in_order(terms: &Terms, arguments: &[TermId]) -> bool {
     let character = |&term: &TermId| match (terms.head(term), terms.text(term)) {

@@ -135,9 +135,12 @@ impl Earlier {
 
     /// The slow scripts that the scope leaves to this run, those of the latest run first.
     pub(super) fn unconfirmed(&self) -> anyhow::Result<Vec<Script>> {
+        if !self.takes_over {
+            return Ok(Vec::new());
+        }
         let first = self.runs.iter().rposition(|run| run.has_taken_over).unwrap_or(0);
         let mut scripts = Vec::new();
-        for Run { root, .. } in self.runs[first..].iter().rev().filter(|_| self.takes_over) {
+        for Run { root, .. } in self.runs[first..].iter().rev() {
             let store = import::of_run(root, &recorded(root)?.0.store_setting())?;
             scripts.extend(import::unconfirmed(&store).iter().map(Script::compacted));
         }

@@ -55,6 +55,11 @@ impl Export {
             let solver = find(named.or(recorded)?, &profiles, &cache).ok()?;
             solver.profile.family().starts_with(suite).then(|| InstalledProver::new(solver))
         };
+        let advice = if ["z3", "cvc5"].iter().all(|name| verifiers.iter().any(|it| it.solver().spec.name == *name)) {
+            "if you know it, add (set-info :status …) to a copy"
+        } else {
+            "`mulstringfuzz setup z3 cvc5` installs more solvers, or add (set-info :status …) to a copy"
+        };
         new_folder(&self.out)?;
         let mut names = BTreeSet::new();
         for test in &tests {
@@ -72,21 +77,23 @@ impl Export {
             }
             let Some(answers) = test.verified_answers(Judge { provers: &provers, limit: test.limit, interrupt })?
             else {
-                say!(
-                    "warning: {} is left out, because its answer cannot be verified; `mulstringfuzz setup z3 cvc5` \
-                     installs more solvers, or add (set-info :status …) to a copy",
-                    test.name
-                );
+                say!("warning: {} is left out, because its answer cannot be verified; {advice}", test.name);
                 continue;
             };
             let name = test.exported_name();
             let limited = version(self.reference.as_ref(), test.answered_by.as_ref())
                 .map_or(Ok(None), |good| test.with_work_limit(&good, &answers, interrupt))?;
             let test = limited.as_ref().unwrap_or(test);
-            if let Some(bad) = version(self.target.as_ref(), test.found_in.as_ref())
-                && test.passes_in_suite(&bad, &answers, interrupt)?
-            {
-                say!("warning: {} passes the test of {}, which therefore guards nothing", bad.name(), test.name);
+            match (version(self.target.as_ref(), test.found_in.as_ref()), &test.found_in) {
+                (Some(bad), _) if test.passes_in_suite(&bad, &answers, interrupt)? => {
+                    say!("warning: {} passes the test of {}, which therefore guards nothing", bad.name(), test.name);
+                }
+                (None, Some(recorded)) => say!(
+                    "note: the test of {} was not tried on a bad version, because {recorded} is not at hand as a version \
+                     of {suite}; --target names one",
+                    test.name
+                ),
+                _ => {}
             }
             if limited.is_none() && (test.answered_by.is_some() || self.reference.is_some()) {
                 say!(

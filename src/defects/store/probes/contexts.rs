@@ -4,7 +4,6 @@
 use Shape::{Apply, Hole, Peer, Variable};
 
 use crate::smt::operator::declarations::{fresh_variable, taken_names};
-use crate::smt::smtlib::fragment::has_bit_vectors;
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{TermId, Terms};
@@ -18,7 +17,7 @@ enum Shape {
     Apply(&'static str, &'static [Shape]),
 }
 
-/// No solver proves in time that two multipliers of this width are equal.
+/// At this width Z3 takes long to prove two products equal, and cvc5 two quotients.
 const WIDTH: u32 = 32;
 
 const X: Shape = Variable(0);
@@ -76,7 +75,7 @@ fn sort_around(script: &Script, term: TermId) -> Sort {
         Some(argument) if terms.sort(term) == Sort::BOOL => argument,
         _ => terms.sort(term),
     };
-    let may_widen = script.logic().is_none_or(|logic| has_bit_vectors(logic.as_str()));
+    let may_widen = script.logic().is_none_or(|logic| logic.as_str() == "ALL" || logic.as_str().contains("BV"));
     if own != Sort::STRING && may_widen { Sort::bit_vec(WIDTH) } else { own }
 }
 

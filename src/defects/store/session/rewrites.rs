@@ -19,9 +19,9 @@ use crate::smt::operator::normal::{Opening, opened};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::printer::{PrintOptions, print, print_term};
-use crate::smt::smtlib::script::{Command, Script};
+use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::signature::table;
-use crate::smt::smtlib::term::{Head, TermId};
+use crate::smt::smtlib::term::{Head, TermId, Terms};
 use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::evaluate::written::text_for;
 use crate::solvers::solver::answer::Answer;
@@ -35,9 +35,6 @@ const END: &str = "end-of-term";
 
 /// The innermost terms that are simplified differently, by operator, each with the reference's result.
 type Differences = BTreeMap<&'static str, Vec<(TermId, String)>>;
-/// A probe with the operator whose rewrite it aims at.
-type Probe = (&'static str, Script);
-
 impl Session {
     /// The operators whose rewrite makes the script quick, and the script with the reference's other rewrites applied.
     pub(super) fn missing_rewrites(
@@ -93,45 +90,31 @@ impl Session {
         Ok(ran_out(&timed, question.limit))
     }
 
-    /// The probes of each difference in a script. A solver rewrites some operators into others, so a difference may lie in the
-    /// target's result. The probes are then made of that, and one lost rewrite does not become a cause for each such operator.
-    pub(super) fn probes_of(&self, script: &Script, work: &Work<'_>) -> Result<Vec<Probe>, OracleError> {
+    /// The probes of each difference in a script, with its operator.
+    pub(super) fn probes_of(
+        &self,
+        script: &Script,
+        work: &Work<'_>,
+    ) -> Result<Vec<(&'static str, Script)>, OracleError> {
+        let dialect = self.references.dialect();
+        let outer = self.differences(script, work)?;
+        let terms: Vec<TermId> = outer.values().flatten().map(|&(term, _)| term).collect();
+        let texts = self.simplified(self.target.screening(work.interrupt).solver(), script, &terms, work)?;
+        let (mut script, mut ours) = (script.clone(), FxHashMap::default());
+        for result in terms.into_iter().zip(texts).filter(|(_, text)| words(text).len() as u64 <= MOST_TOKENS) {
+            if let Some((both, by)) = with_results(&script, &[result], dialect) {
+                script = both;
+                ours.extend(by);
+            }
+        }
+        let inner = self.differences_in(&script, ours.values().copied(), work)?;
         let mut probes = Vec::new();
-        for (operator, results) in self.differences(script, work)? {
-            let simplified = self.as_simplified(script, &results, work)?;
-            let inner = self.differences(&simplified, work)?;
-            if inner.is_empty() || inner.contains_key(operator) {
-                probes.extend(self.probes_with(script, operator, &results));
-            } else {
-                probes.extend(inner.iter().flat_map(|(operator, it)| self.probes_with(&simplified, operator, it)));
+        for (operator, result) in deepest(&script.terms, &outer, &ours, &inner) {
+            if let Some((both, by)) = with_results(&script, std::slice::from_ref(result), dialect) {
+                probes.extend(of_rewrite(&both, &by).into_iter().map(|probe| (operator, probe)));
             }
         }
         Ok(probes)
-    }
-
-    fn probes_with(&self, script: &Script, operator: &'static str, results: &[(TermId, String)]) -> Vec<Probe> {
-        let read = results.chunks(1).filter_map(|it| with_results(script, it, self.references.dialect()));
-        read.flat_map(|(both, by)| of_rewrite(&both, &by)).map(|probe| (operator, probe)).collect()
-    }
-
-    /// A script that has only the target's results for these terms, as far as they can be read.
-    fn as_simplified(
-        &self,
-        script: &Script,
-        results: &[(TermId, String)],
-        work: &Work<'_>,
-    ) -> Result<Script, OracleError> {
-        let terms: Vec<TermId> = results.iter().map(|&(term, _)| term).collect();
-        let ours = self.simplified(self.target.screening(work.interrupt).solver(), script, &terms, work)?;
-        let mut simplified = declarations(script);
-        for (term, result) in terms.into_iter().zip(ours) {
-            if let Some((both, by)) = with_results(&simplified, &[(term, result)], self.references.dialect()) {
-                simplified = both;
-                let mention = simplified.terms.applied("=", &[by[&term], by[&term]]);
-                simplified.commands.extend(mention.map(Command::Assert));
-            }
-        }
-        Ok(simplified)
     }
 
     /// One term for each of these missing rewrites, with what the target and the reference simplify it to.
@@ -156,13 +139,22 @@ impl Session {
     }
 
     fn differences(&self, script: &Script, work: &Work<'_>) -> Result<Differences, OracleError> {
+        self.differences_in(script, script.assertions(), work)
+    }
+
+    fn differences_in(
+        &self,
+        script: &Script,
+        roots: impl Iterator<Item = TermId>,
+        work: &Work<'_>,
+    ) -> Result<Differences, OracleError> {
         let mut differences = Differences::new();
         let target = self.target.screening(work.interrupt).solver();
         let reference = self.references.screening(work.interrupt).first().filter(|_| self.compares_rewrites());
         let Some(reference) = reference.filter(|_| script.tokens() <= MOST_TOKENS) else { return Ok(differences) };
         let terms = &script.terms;
         let is_application = |&term: &TermId| terms.is_closed(term) && !terms.arguments(term).is_empty();
-        let asked: Vec<TermId> = terms.subterms(script.assertions()).filter(is_application).collect();
+        let asked: Vec<TermId> = terms.subterms(roots).filter(is_application).collect();
         let [ours, theirs] = [target, reference].map(|solver| self.simplified(solver, script, &asked, work));
         let mut differing = FxHashSet::default();
         for ((&term, ours), theirs) in asked.iter().zip(ours?).zip(theirs?) {
@@ -184,6 +176,9 @@ impl Session {
         terms: &[TermId],
         work: &Work<'_>,
     ) -> Result<Vec<String>, OracleError> {
+        if terms.is_empty() {
+            return Ok(Vec::new());
+        }
         let Ok(mut text) = text_for(&declarations(script), solver) else { return Ok(Vec::new()) };
         for &term in terms {
             let Ok(term) = print_term(&script.terms, term, solver.profile.dialect) else { return Ok(Vec::new()) };
@@ -201,6 +196,28 @@ impl Session {
         let is_whole = results.len() == terms.len() && !results.iter().any(|result| result.contains("(error "));
         Ok(if is_whole { results } else { Vec::new() })
     }
+}
+
+/// The `outer` differences, or in place of one the `inner` ones of other operators in the target's result for it. A solver
+/// rewrites some operators into others, and one lost rewrite must not become a cause for each of them.
+fn deepest<'a>(
+    terms: &Terms,
+    outer: &'a Differences,
+    ours: &FxHashMap<TermId, TermId>,
+    inner: &'a Differences,
+) -> Vec<(&'static str, &'a (TermId, String))> {
+    let each = |all: &'a Differences| all.iter().flat_map(|(&name, results)| results.iter().map(move |it| (name, it)));
+    let mut deepest = Vec::new();
+    for (operator, result) in each(outer) {
+        let within: FxHashSet<TermId> = terms.subterms(ours.get(&result.0).copied().into_iter()).collect();
+        let deeper: Vec<_> = each(inner).filter(|(_, (term, _))| within.contains(term)).collect();
+        if deeper.is_empty() || deeper.iter().any(|&(name, _)| name == operator) {
+            deepest.push((operator, result));
+        } else {
+            deepest.extend(deeper);
+        }
+    }
+    deepest
 }
 
 /// The words of a term in any order: solvers order arguments by internal numbers, which differ between versions.
@@ -251,6 +268,20 @@ fn with_results(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_difference_in_the_targets_result_replaces_that_of_the_operator_around_it() {
+        let text = "(declare-const a (_ BitVec 4))\
+            (assert (= (bvnand a #x3) (bvor (bvnot a) (bvnot #x3)) (bvnot #x3) (bvadd a a)))";
+        let script = parse(text, "", &ParseOptions::default()).expect("a script");
+        let sides = script.terms.arguments(script.assertions().next().expect("an assertion"));
+        let &[nand, expanded, not, sum] = sides else { panic!("four terms") };
+        let one = |operator, term| (operator, vec![(term, String::new())]);
+        let (outer, inner) = ([one("bvnand", nand), one("bvadd", sum)].into(), [one("bvnot", not)].into());
+        let ours = [(nand, expanded), (sum, sum)].into_iter().collect();
+        let found = deepest(&script.terms, &outer, &ours, &inner).into_iter().map(|(name, it)| (name, it.0));
+        assert_eq!(found.collect::<Vec<_>>(), [("bvadd", sum), ("bvnot", not)]);
+    }
 
     #[test]
     fn internal_operators_are_read_by_their_public_names_where_they_mean_the_same() {
