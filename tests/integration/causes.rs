@@ -111,12 +111,14 @@ fn the_search_aims_at_the_rewrites_that_the_target_has_lost() {
 }
 
 #[test]
-fn a_lost_rewrite_of_arrays_makes_its_probes_slow() {
-    let folder = Folder::new("", &["z3@5.4.2", "cvc5", "cvc4@1.8", "z3str3"]);
+fn a_quick_seed_with_a_lost_rewrite_of_arrays_gives_slow_probes() {
+    let seed = "(declare-const m (Array Int Int))(declare-const n (Array Int Int))\
+        (assert (= n (store m 0 (select m 0))))(check-sat)";
+    let folder = Folder::new(seed, &["z3@5.4.2", "cvc5", "cvc4@1.8", "z3str3"]);
     folder.write("one.toml", SPECIFICATION.replace("seq_rewriter::mk_str_itos", "array_rewriter::mk_store_core"));
     folder.run("experiment run one.toml --scale tiny --out planted");
-    let size = format!("--limit {} --pop 4 --generations 4 --jobs 1", limit());
-    folder.run(&format!("fuzz {SOLVERS} --generator arrays {size} --no-confirm --no-hunt --out run"));
+    let size = format!("--limit {} --pop 4 --generations 1 --jobs 1", limit());
+    folder.run(&format!("fuzz {SOLVERS} --generator seeds --seeds a.smt2 {size} --no-confirm --no-hunt --out run"));
     let rows = folder.read("run/evaluations.csv");
     let is_candidate = |row: &str| row.contains(",probe,,timeout,") && row.contains(",unsat,");
     assert!(rows.lines().any(is_candidate), "{rows}");

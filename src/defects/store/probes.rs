@@ -45,7 +45,11 @@ pub(crate) struct Probing<'a> {
     pub(crate) searched: f64,
     /// The share of those that paces the first seconds of comparing.
     pub(crate) first_share: f64,
-    /// Makes the scripts whose terms are compared.
+    /// Their terms are compared first, whatever the share. An earlier run's corpus has a script for each rewrite that it reached.
+    pub(crate) seeds: &'a [(String, Script)],
+    /// How many of them are done.
+    pub(crate) compared: &'a mut usize,
+    /// Makes the scripts whose terms are compared after those.
     pub(crate) fresh: &'a dyn Fn(&mut FuzzRng) -> Script,
     pub(crate) rng: &'a mut FuzzRng,
 }
@@ -57,10 +61,10 @@ pub(crate) fn probes(
     probing: Probing<'_>,
     interrupt: &Interrupt,
 ) -> Result<Vec<Script>, OracleError> {
-    let Probing { searched, first_share, fresh, rng } = probing;
+    let Probing { searched, first_share, seeds, compared, fresh, rng } = probing;
     let spent = store.seconds_for(Purpose::FirstLooks);
     let allowed = (AT_ONCE_SECONDS + first_share * searched).min(FIRST_SECONDS + SHARE * searched);
-    if !examiner.compares_rewrites() || spent > allowed {
+    if !examiner.compares_rewrites() || (spent > allowed && *compared >= seeds.len()) {
         return Ok(Vec::new());
     }
     let (work, avoided) = (Work::new(&[], f64::INFINITY, interrupt), store.avoided());
@@ -68,15 +72,17 @@ pub(crate) fn probes(
     let is_settled = |operator: &str| store.settled().any(|key| key.missing_rewrites.iter().eq([operator]));
     let mut by_operator: BTreeMap<&str, Vec<Script>> = BTreeMap::new();
     for asked in 0..MOST_QUESTIONS {
-        // The first difference may be harmless, so it ends only the second half of the time.
-        let enough = if by_operator.is_empty() { available } else { available / 2.0 };
+        let enough = match () {
+            () if *compared < seeds.len() => MOST_SECONDS_AT_A_TIME,
+            () if by_operator.is_empty() => available,
+            // The first difference may be harmless, so it ends only the second half of the time.
+            () => available / 2.0,
+        };
         if asked >= LEAST_QUESTIONS && work.meter.spent().solver_seconds > enough {
             break;
         }
-        let script = (1..SCRIPTS_PER_QUESTION).fold(fresh(rng), |all, _| {
-            let more = fresh(rng);
-            let fits = more.logic() == all.logic() && all.tokens() + more.tokens() <= MOST_TOKENS;
-            if fits { conjoined(&all, &more) } else { all }
+        let script = next_seeds(seeds, compared).unwrap_or_else(|| {
+            (1..SCRIPTS_PER_QUESTION).fold(fresh(rng), |all, _| joined(&all, &fresh(rng)).unwrap_or(all))
         });
         let probes = examiner.probes(&without_cause(&script, &avoided).unwrap_or(script), &work)?;
         for (operator, probe) in probes.into_iter().filter(|(operator, _)| !is_settled(operator)) {
@@ -94,6 +100,26 @@ pub(crate) fn probes(
     probes.truncate(MOST_PROBES as usize);
     probes.sort_by_key(Script::tokens);
     Ok(probes)
+}
+
+/// As many of the next seeds as fit into one question; `None` if all are compared.
+fn next_seeds(seeds: &[(String, Script)], compared: &mut usize) -> Option<Script> {
+    let mut all = seeds.get(*compared)?.1.clone();
+    *compared += 1;
+    while let Some(more) = seeds.get(*compared).and_then(|(_, seed)| joined(&all, seed)) {
+        all = more;
+        *compared += 1;
+    }
+    Some(all)
+}
+
+/// One script with the terms of both; `None` if that is too long for a question.
+fn joined(one: &Script, other: &Script) -> Option<Script> {
+    (one.tokens().saturating_add(other.tokens()) <= MOST_TOKENS).then(|| {
+        let mut both = conjoined(one, other);
+        both.commands.retain(|it| one.logic() == other.logic() || !matches!(it, Command::SetLogic(_)));
+        both
+    })
 }
 
 /// The probes of some rewrites. Where no context is costly for sure, the terms around them in the script serve too.

@@ -32,6 +32,8 @@ pub(super) struct Knowledge {
     reduced: BTreeSet<Operators>,
     /// Further scripts for the next generation.
     pub(super) probes: Vec<Script>,
+    /// How many seeds this process has searched for missing rewrites.
+    pub(super) compared_seeds: usize,
     /// CPU seconds of all lessons.
     pub(super) seconds: f64,
     /// All lessons of the run that is replayed; none before they were read.

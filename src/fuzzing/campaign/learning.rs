@@ -40,7 +40,9 @@ impl Campaign<'_> {
             let searched = self.state.totals.charged_seconds - self.state.knowledge.seconds;
             let rng = &mut rng_for(setup.config.seed ^ STREAM, generation, u32::MAX);
             let before = self.store.learning_seconds();
-            let probing = Probing { searched, first_share: share, fresh: &|rng| setup.fresh.generate(rng), rng };
+            let (seeds, compared) = (setup.seeds, &mut self.state.knowledge.compared_seeds);
+            let probing =
+                Probing { searched, first_share: share, seeds, compared, fresh: &|rng| setup.fresh.generate(rng), rng };
             match probes(&mut self.store, examiner, probing, setup.interrupt) {
                 Err(OracleError::Interrupted) => {}
                 probes => self.state.knowledge.probes = probes?,
