@@ -8,7 +8,7 @@ use std::time::Duration;
 use serde_json::Value;
 use tempfile::TempDir;
 
-use crate::support::folder::Folder;
+use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
 use crate::support::timing::{limit_for, option};
 
@@ -122,6 +122,7 @@ fn a_quick_seed_with_a_lost_rewrite_of_arrays_gives_slow_probes() {
     let rows = folder.read("run/evaluations.csv");
     let is_candidate = |row: &str| row.contains(",probe,,timeout,") && row.contains(",unsat,");
     assert!(rows.lines().any(is_candidate), "{rows}");
+    has(&folder.read("run/summary.md"), &["differs from the reference's in `array_rewriter::mk_store_core`, `seq_"]);
 }
 
 #[test]

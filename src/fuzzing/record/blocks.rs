@@ -1,6 +1,6 @@
 //! The files of a run with block coverage: the map of the target's code, what was reached, and the corpus.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use super::beginning::{read_table, write_table};
@@ -53,6 +53,8 @@ pub(crate) struct Reached {
     pub(crate) code: String,
     /// The changed functions that it has not, if there was a comparison.
     pub(crate) missed: Option<String>,
+    /// The names of all changed functions.
+    pub(crate) changed: BTreeSet<String>,
 }
 
 impl Reached {
@@ -63,11 +65,12 @@ impl Reached {
         let of = |part: u64, all: u64, thing| format!("{} of {}", grouped(&part.to_string(), ','), tallied(all, thing));
         let (blocks, functions) =
             (of(last.blocks, blocks, "block"), of(last.functions, functions.len() as u64, "function"));
-        let missed = last.changed_functions.zip(changed).map(|(reached, changed)| {
+        let missed = last.changed_functions.zip(changed.as_ref()).map(|(reached, changed)| {
             let all = changed.len() as u64;
             format!("not reached: {}", of(all.saturating_sub(reached), all, "changed function"))
         });
         let corpus = tallied(last.corpus, "script");
-        Some(Reached { code: format!("reached in {file}: {blocks}, {functions}; corpus of {corpus}"), missed })
+        let code = format!("reached in {file}: {blocks}, {functions}; corpus of {corpus}");
+        Some(Reached { code, missed, changed: changed.unwrap_or_default().into_values().collect() })
     }
 }

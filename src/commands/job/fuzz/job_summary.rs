@@ -17,6 +17,8 @@ use crate::support::storage::{RunDirectory, names};
 
 /// GitHub shows 1 MiB of a job's summary.
 const MOST_SHOWN: usize = 4096;
+/// So few changed functions tell where a regression lies.
+const MOST_NAMED: usize = 10;
 
 /// Writes both. `news` come in the order in which they are shown, and leave out so many `unreduced` wrong results.
 pub(super) fn write(
@@ -125,9 +127,13 @@ impl Page<'_> {
     }
 
     fn coverage(&mut self) {
-        if let Some(Reached { code, missed }) = Reached::read(self.run.root()) {
-            let _ = writeln!(self.text, "\n## Coverage\n\n- {}", plain(&code));
+        if let Some(Reached { code: reached, missed, changed }) = Reached::read(self.run.root()) {
+            let _ = writeln!(self.text, "\n## Coverage\n\n- {}", plain(&reached));
             self.text.extend(missed.map(|it| format!("- {it}, see `{}`\n", names::CHANGED)));
+            if (1..=MOST_NAMED).contains(&changed.len()) {
+                let names: Vec<String> = changed.iter().map(|name| code(name)).collect();
+                let _ = writeln!(self.text, "- the target's code differs from the reference's in {}", names.join(", "));
+            }
         }
     }
 }

@@ -110,7 +110,7 @@ impl Fuzzed {
 
     /// How much of the target's code the run has reached, and which changed code it has not.
     fn reach(&self) -> Option<Vec<String>> {
-        let Reached { code, missed } = Reached::read(&self.root)?;
+        let Reached { code, missed, .. } = Reached::read(&self.root)?;
         let missed = missed.map(|it| format!("{it}, see {}", self.root.join(names::CHANGED).display()));
         Some([code].into_iter().chain(missed).collect())
     }

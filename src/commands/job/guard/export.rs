@@ -88,9 +88,9 @@ impl Export {
                 (Some(bad), _) if test.passes_in_suite(&bad, &answers, interrupt)? => {
                     say!("warning: {} passes the test of {}, which therefore guards nothing", bad.name(), test.name);
                 }
-                (None, Some(recorded)) => say!(
-                    "note: the test of {} was not tried on a bad version, because {recorded} is not at hand as a version \
-                     of {suite}; --target names one",
+                (None, Some(_)) => say!(
+                    "note: the test of {} was not tried on a bad version, because its target is gone or is not {suite}; \
+                     --target names one",
                     test.name
                 ),
                 _ => {}
