@@ -33,7 +33,7 @@ fn without_numbers(script: &Script) -> Script {
         blanked.push(blank.terms.intern(Parts { head, sort, arguments: &arguments, words: &[], binders: &binders }));
     }
     blank.commands.clone_from(&script.commands);
-    blank.commands.retain(|command| !matches!(command, Command::SetLogic(_)));
+    blank.remove_logic();
     for command in &mut blank.commands {
         if let Command::Declare(declaration) = command {
             declaration.sort = declaration.sort.without_indices();

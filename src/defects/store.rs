@@ -12,6 +12,7 @@ mod grouping;
 pub(crate) mod import;
 pub(crate) mod reuse;
 mod masking;
+mod operators;
 mod pending;
 mod plan;
 mod probes;
@@ -31,7 +32,7 @@ pub(crate) use event::{
 pub(crate) use examine::{Error, Examine, Runs, Work};
 pub(crate) use masking::without_cause;
 pub(crate) use plan::{Plan, Searched};
-pub(crate) use probes::{MOST_PROBES, Probing, probes};
+pub(crate) use probes::{MOST_PROBES, Prober, Probing};
 pub(crate) use session::{Session, Solvers};
 pub(crate) use signature::{Operators, Signature};
 pub(crate) use state::Store;

@@ -1,11 +1,9 @@
 //! Sets block coverage up for a run: finds the target's blocks, and the functions in which it differs from the reference.
 
 use std::cell::Cell;
-use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use anyhow::{Context, ensure};
-use rustc_hash::FxHashSet;
+use anyhow::ensure;
 
 use crate::defects::explain::function_of;
 use crate::fuzzing::search::reach::CodeMap;
@@ -27,15 +25,14 @@ pub(crate) fn cover(
     interrupt: &Interrupt,
 ) -> anyhow::Result<(CodeMap, Breakpoints)> {
     ensure!(target.is_served(), "it has no fork server");
-    let (file, code) = code_of(target, interrupt)?;
-    let other = other_build.and_then(|solver| code_of(solver, interrupt).ok());
-    // The compiler moves the paths that it expects never to run into functions of their own.
-    let functions: Vec<&Function> = code.functions.iter().filter(|it| !it.symbol.contains(".cold")).collect();
+    let (file, code) = Code::of(target, interrupt)?;
+    let other = other_build.and_then(|solver| Code::of(solver, interrupt).ok());
+    let named = |function: &Function| (function.addresses.start, function_of(&function.symbol));
     let map = CodeMap {
         file: name_of(&file),
         blocks: code.blocks.len() as u64,
-        functions: functions.iter().map(|it| it.addresses.clone()).collect(),
-        changed: other.map(|(_, other)| changed(&functions, &other)),
+        functions: code.main_functions().map(|it| it.addresses.clone()).collect(),
+        changed: other.map(|(_, other)| code.changed_from(&other).into_iter().map(named).collect()),
     };
     let breakpoints = Breakpoints::new(&file, code.blocks)?;
     try_out(target, &breakpoints, interrupt)?;
@@ -44,19 +41,6 @@ pub(crate) fn cover(
 
 fn name_of(file: &Path) -> String {
     file.file_name().unwrap_or_default().to_string_lossy().into_owned()
-}
-
-fn code_of(solver: &Solver, interrupt: &Interrupt) -> anyhow::Result<(PathBuf, Code)> {
-    let file = solver.code_file(interrupt);
-    let code = std::fs::read(&file).map_err(anyhow::Error::from).and_then(|bytes| Code::read(&bytes));
-    code.with_context(|| format!("cannot find the blocks of {}", file.display())).map(|code| (file, code))
-}
-
-/// The functions whose instructions `other` has nowhere. Names are not compared, so this works on stripped files too.
-fn changed(functions: &[&Function], other: &Code) -> BTreeMap<u32, String> {
-    let known: FxHashSet<u64> = other.functions.iter().map(|it| it.hash).collect();
-    let name = |function: &Function| function_of(&function.symbol);
-    functions.iter().filter(|it| !known.contains(&it.hash)).map(|it| (it.addresses.start, name(it))).collect()
 }
 
 fn try_out(target: &Solver, breakpoints: &Breakpoints, interrupt: &Interrupt) -> anyhow::Result<()> {

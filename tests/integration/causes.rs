@@ -59,6 +59,14 @@ fn planted(scripts: &[&str]) -> TempDir {
     folder
 }
 
+/// A folder with this script, and the Z3 of another specification.
+fn planted_in(script: &str, specification: &str) -> Folder {
+    let folder = Folder::new(script, &["z3@5.4.2", "cvc5", "cvc4@1.8", "z3str3"]);
+    folder.write("plants.toml", specification);
+    folder.run("experiment run plants.toml --scale tiny --out planted");
+    folder
+}
+
 #[test]
 fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
     let folder = planted(&[FROM_INT[1], &format!("{}{TO_INT}", FROM_INT[0])]);
@@ -114,15 +122,33 @@ fn the_search_aims_at_the_rewrites_that_the_target_has_lost() {
 fn a_quick_seed_with_a_lost_rewrite_of_arrays_gives_slow_probes() {
     let seed = "(declare-const m (Array Int Int))(declare-const n (Array Int Int))\
         (assert (= n (store m 0 (select m 0))))(check-sat)";
-    let folder = Folder::new(seed, &["z3@5.4.2", "cvc5", "cvc4@1.8", "z3str3"]);
-    folder.write("one.toml", SPECIFICATION.replace("seq_rewriter::mk_str_itos", "array_rewriter::mk_store_core"));
-    folder.run("experiment run one.toml --scale tiny --out planted");
+    let folder = planted_in(seed, &SPECIFICATION.replace("seq_rewriter::mk_str_itos", "array_rewriter::mk_store_core"));
     let size = format!("--limit {} --pop 4 --generations 1 --jobs 1", limit());
     folder.run(&format!("fuzz {SOLVERS} --generator seeds --seeds a.smt2 {size} --no-confirm --no-hunt --out run"));
     let rows = folder.read("run/evaluations.csv");
     let is_candidate = |row: &str| row.contains(",probe,,timeout,") && row.contains(",unsat,");
     assert!(rows.lines().any(is_candidate), "{rows}");
     has(&folder.read("run/summary.md"), &["differs from the reference's in `array_rewriter::mk_store_core`, `seq_"]);
+}
+
+#[test]
+fn a_build_that_gives_up_on_two_operators_because_of_one_function_has_one_defect() {
+    let rotation =
+        |side| format!("(declare-const a (_ BitVec 8))(assert (bvult ((_ rotate_{side} 1) a) (bvmul a a)))(check-sat)");
+    let plants = SPECIFICATION.replace("seq_rewriter::mk_str_itos", "bv_rewriter::mk_bv_rotate_left");
+    let folder = planted_in(&rotation("left"), &plants);
+    folder.write("b.smt2", rotation("right"));
+    let triage =
+        |rest| folder.json(&format!("triage {SOLVERS} --limit {} --no-explain {rest}", limit()))["defects"].take();
+    let both = triage("a.smt2 b.smt2 --out both");
+    assert_eq!(both.as_array().map(Vec::len), Some(1), "{both}");
+    assert_eq!(
+        [&both[0]["kind"], &both[0]["cause"]["changed_function"]],
+        ["gives-up", "bv_rewriter::mk_bv_rotate_left"]
+    );
+    assert_eq!(both[0]["severity"]["members"], 2);
+    triage("a.smt2 --out left");
+    assert_eq!(triage("b.smt2 --known left --out right").as_array().map(Vec::len), Some(0));
 }
 
 #[test]

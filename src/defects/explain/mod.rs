@@ -6,6 +6,7 @@
 pub mod growth;
 pub(crate) mod variants;
 
+mod changes;
 mod contrast;
 mod counters;
 pub(crate) mod explainer;
@@ -19,6 +20,7 @@ mod quantifiers;
 mod rank;
 mod scaling;
 
+pub(crate) use changes::{Change, Changes};
 pub(crate) use contrast::Contrast;
 #[doc(hidden)]
 pub use counters::statistics;

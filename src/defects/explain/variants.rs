@@ -91,7 +91,7 @@ pub struct Variant {
 /// alphabet.
 pub fn forms(script: &Script) -> Vec<(&'static str, Script)> {
     let mut without = script.clone();
-    without.commands.retain(|command| !matches!(command, Command::SetLogic(_)));
+    without.remove_logic();
     let with = match (script.logic(), logic_for(script)) {
         (Some(_), _) => Some(("as it is, with its logic", script.clone())),
         (None, Some(logic)) => {

@@ -27,7 +27,7 @@ impl Search<'_> {
         for (logic, names) in [(keep_logic, keep_names), (true, keep_names), (keep_logic, true), (true, true)] {
             let mut candidate = plain.clone();
             if !logic {
-                candidate.commands.retain(|command| !matches!(command, Command::SetLogic(_)));
+                candidate.remove_logic();
             }
             if !names {
                 candidate = all_renamed(&candidate).unwrap_or_else(|| renamed(&candidate));

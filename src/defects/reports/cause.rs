@@ -33,6 +33,9 @@ pub(crate) struct CauseReport {
     pub(crate) culprit: Option<Culprit>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) onset: Option<Onset>,
+    /// The only function that the failure runs among those in which the two builds differ.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) changed_function: Option<String>,
     /// The function in which the target loops.
     pub(crate) function: Option<String>,
     /// Where it spends more time than the other defects that are stuck in that function.
@@ -78,6 +81,11 @@ impl CauseReport {
             ),
             () => format!("The failure needs {summary}."),
         };
+        if let Some(function) = &self.changed_function {
+            let run = if self.missing_rewrite { "simplifying that term runs" } else { "a short run reaches" };
+            let _ =
+                write!(cause, "\n\nOf the functions in which the two builds differ, {run} only {}.", code(function));
+        }
         if !self.caveats.is_empty() {
             let _ = write!(cause, "\n\n{}", self.caveats.join(" "));
         }

@@ -129,9 +129,14 @@ impl Entry {
             Fact::Located(location) => self.location = Some(location),
             Fact::Explained(explained) => self.explained = Some(explained),
         }
-        let signature = self.reduced.as_mut().and_then(|reduced| reduced.form.signature.as_mut());
-        if let (Some(signature), Some((learned, _))) = (signature, &self.pattern) {
-            signature.restrict_to(&learned.text);
+        if let Some(signature) = self.reduced.as_mut().and_then(|reduced| reduced.form.signature.as_mut()) {
+            if let Some((learned, _)) = &self.pattern {
+                signature.restrict_to(&learned.text);
+            }
+            // Bad luck with a seed is no function's fault, and must not hide a regression in the function that it runs.
+            if self.judged.iter().flat_map(|it| &it.comparison).any(|it| !it.significant) {
+                signature.changes.clear();
+            }
         }
         if is_form {
             (self.tokens, self.shape) = (self.script().tokens(), shape(self.script()));

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use super::entry::Entry;
 use super::event::{Fact, Judgement, Setting, Stored};
+use super::probes::Rewrite;
 use super::steps::Step;
 use crate::defects::known::Pattern;
 use crate::defects::oracle::OracleError;
@@ -95,9 +96,19 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
         false
     }
 
-    /// The [`probes`](super::probes()) that can be made of a script, each with its operator.
-    fn probes(&self, _script: &Script, _work: &Work<'_>) -> Result<Vec<(&'static str, Script)>, OracleError> {
+    /// The rewrites of wanted operators in a script that only the reference makes.
+    fn rewrites(
+        &self,
+        _script: &Script,
+        _is_wanted: &dyn Fn(&str) -> bool,
+        _work: &Work<'_>,
+    ) -> Result<Vec<Rewrite>, OracleError> {
         Ok(Vec::new())
+    }
+
+    /// Whether the target needs no search worth the name for a script.
+    fn answers_at_once(&self, _script: &Script, _work: &Work<'_>) -> Result<bool, OracleError> {
+        Ok(false)
     }
 
     fn locates(&self) -> bool {

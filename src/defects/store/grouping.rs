@@ -6,12 +6,15 @@ use std::collections::BTreeMap;
 
 use super::entry::Entry;
 use super::signature::{Signature, listed};
+use crate::defects::explain::Change;
 use crate::defects::reports::{Certainty, Culprit, Joined};
 use guess::{ALIKE, Pair};
 
 /// Why a candidate belongs to a cause, from the weakest reason to the strongest.
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
 pub(super) enum Link {
+    /// Each changed function that it runs is that of a cause, and this is one of those.
+    Changes,
     /// It needs the operators of a witness that was joined by its stacks.
     Witness,
     /// Both are of one theory, and neither operators nor stacks can tell more.
@@ -23,6 +26,8 @@ pub(super) enum Link {
     /// It needs the cause's operators. With the likeness of the stacks, if both were sampled.
     Operators(Option<f64>),
     KnownLimit,
+    /// It runs the same changed function as a witness, and neither runs another.
+    Change,
     Rewrite,
     /// It equals a witness up to names and literals.
     Shape,
@@ -53,8 +58,13 @@ impl Cause {
         self.witnesses.iter().chain(&self.attributed).copied()
     }
 
-    /// Two scripts share a cause if the same intervention cures both: a commit, else a release and a rewrite, else a release and
-    /// the removal of commands and operators. `rewrites` is the number of causes that are missing rewrites.
+    /// The change that is known to be this cause.
+    pub(super) fn change(&self) -> Option<&Change> {
+        self.key.as_ref()?.only_change()
+    }
+
+    /// Two scripts share a cause if the same intervention cures both: a commit or a function, else a release and a rewrite, else a
+    /// release and the removal of commands and operators. `rewrites` is the number of causes that are missing rewrites.
     fn link(&self, entry: &Entry, entries: &[Entry], rewrites: usize) -> Option<Link> {
         let pair = Pair { cause: self, entry, entries };
         let same_commit = |ours: &Culprit| pair.witnesses().find_map(|it| ours.is_same_cause(it.culprit.as_ref()?));
@@ -65,15 +75,18 @@ impl Cause {
             return Some(Link::Shape);
         }
         let (Some(key), Some(signature)) = (&self.key, entry.signature()) else { return pair.by_pattern() };
+        if self.change().is_some() && self.change() == signature.only_change() {
+            return Some(if signature.shares_rewrite(key) { Link::Rewrite } else { Link::Change });
+        }
         // Short runs are too weak a reason to report a known cause again.
         let begins_elsewhere = self.known.is_none()
             && pair.witnesses().filter_map(Entry::signature).any(|witness| witness.begins_elsewhere(signature));
-        if begins_elsewhere || (key.is_apart_from(signature) && !key.known_limit) {
+        if begins_elsewhere || key.runs_other_changes(signature) || (key.is_apart_from(signature) && !key.known_limit) {
             None
         } else if (key.known_limit || signature.known_limit) && !key.regression && !signature.regression {
             (key.known_limit == signature.known_limit).then_some(Link::KnownLimit)
         } else if !signature.missing_rewrites.is_empty() {
-            (!signature.missing_rewrites.is_disjoint(&key.missing_rewrites)).then_some(Link::Rewrite)
+            signature.shares_rewrite(key).then_some(Link::Rewrite)
         } else if signature.across_releases {
             // Guesses would join the many changes between two releases.
             key.is_cured_like(signature).then(|| Link::Operators(pair.stacks()))
@@ -88,9 +101,14 @@ impl Cause {
         let (certainty, because) = match link {
             Link::First => (Certainty::High, "the others are compared with it".to_owned()),
             Link::Culprit => (Certainty::High, "it has the same first bad commit".to_owned()),
+            Link::Change => (Certainty::High, "it runs the same changed function, and no other".to_owned()),
+            Link::Changes => (Certainty::Low, "it runs only the changed functions of this and other causes".to_owned()),
             Link::Theory => (Certainty::Low, "it fails in the same way in the same theory".to_owned()),
             Link::Shape => (Certainty::High, "it equals a witness up to names and literals".to_owned()),
-            Link::Rewrite => (Certainty::High, format!("the reference's rewrite of {operators} makes it quick")),
+            Link::Rewrite => {
+                let rewrites = self.key.as_ref().map(|key| listed(key.named())).unwrap_or_default();
+                (Certainty::High, format!("the reference's rewrite of {rewrites} makes it quick"))
+            }
             Link::KnownLimit => (Certainty::Medium, "it needs a wide multiplication or division".to_owned()),
             Link::Pattern => (Certainty::Medium, "the learned pattern occurs in it".to_owned()),
             Link::Operators(None) => (Certainty::Low, format!("it needs {operators}")),
@@ -132,7 +150,8 @@ impl Grouping {
     /// The most exact witnesses come first and start the causes, so that a vague one cannot join two of them.
     fn of_witnesses(entries: &[Entry]) -> Self {
         let mut witnesses: Vec<usize> = (0..entries.len()).filter(|&id| entries[id].is_witness()).collect();
-        witnesses.sort_by_key(|&id| (entries[id].signature().map(Signature::vagueness), entries[id].tokens, id));
+        let vagueness = |it: &Signature| (it.only_change().is_none(), it.vagueness());
+        witnesses.sort_by_key(|&id| (entries[id].signature().map(vagueness), entries[id].tokens, id));
         let mut grouping = Grouping::default();
         for id in witnesses {
             let signature = entries[id].signature();
@@ -183,6 +202,14 @@ impl Grouping {
         let strength = |(index, link): (usize, Link)| {
             (link, self.causes[index].known.is_some(), self.causes[index].key.iter().any(Signature::has_function))
         };
-        links.reduce(|best, next| if strength(next) > strength(best) { next } else { best })
+        let strongest = links.reduce(|best, next| if strength(next) > strength(best) { next } else { best });
+        strongest.or_else(|| Some((self.of_changes(entry.signature()?, entries)?, Link::Changes)))
+    }
+
+    /// One of the causes that the changes of a signature are, if all are. It then shows nothing further to fix.
+    fn of_changes(&self, signature: &Signature, entries: &[Entry]) -> Option<usize> {
+        let cause =
+            |change| self.causes.iter().position(|it| it.change() == Some(change) && !entries[it.best].is_refuted());
+        signature.changes.iter().map(cause).collect::<Option<Vec<usize>>>()?.into_iter().min()
     }
 }

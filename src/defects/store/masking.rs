@@ -2,7 +2,8 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::signature::{OPEN_RANGE, Operators, applications, operator_of};
+use super::operators::{MEMBERSHIP, applications, has_named, is_named};
+use super::signature::Operators;
 use crate::smt::operator::declarations::{assertion_indices, assertion_point, fresh_variable, taken_names, tidy};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::sort::Sort;
@@ -23,12 +24,14 @@ pub(super) fn replaced(mut script: Script, by: &FxHashMap<TermId, TermId>) -> Sc
 pub(super) fn masked(script: &Script, operator: &str) -> Option<Script> {
     let (mut masked, mut taken, mut variables) = (script.clone(), taken_names(script), FxHashMap::default());
     for term in script.terms.subterms(script.assertions()) {
-        if operator_of(&script.terms, term) == Some(operator) && script.terms.is_closed(term) {
-            // A variable for a regular expression would be another cause, so a range gets literal bounds.
-            let bounds = (operator == OPEN_RANGE).then(|| ['0', '9'].map(|it| masked.terms.string(&[it.into()])));
-            let by = match bounds {
-                Some(bounds) => masked.terms.with_arguments(term, &bounds),
-                None => fresh_variable(&mut masked, &mut taken, script.terms.sort(term)),
+        if is_named(&script.terms, term, operator) && script.terms.is_closed(term) {
+            let by = match script.terms.sort(term) {
+                // A variable for a regular expression would be another cause.
+                Sort::REGLAN if operator != MEMBERSHIP => {
+                    let bounds = ['0', '9'].map(|it| masked.terms.string(&[it.into()]));
+                    masked.terms.applied("re.range", &bounds)?
+                }
+                sort => fresh_variable(&mut masked, &mut taken, sort),
             };
             variables.insert(term, by);
         }
@@ -104,7 +107,7 @@ pub(super) fn declarations(script: &Script) -> Script {
 pub(crate) fn without_cause(script: &Script, avoided: &[Operators]) -> Option<Script> {
     avoided.iter().fold(None, |without, operators| {
         let script = without.as_ref().unwrap_or(script);
-        let has_all = operators.iter().all(|operator| applications(script).any(|(_, name)| name == operator));
+        let has_all = operators.iter().all(|operator| has_named(script, operator));
         operators.first().filter(|_| has_all).and_then(|operator| masked(script, operator)).or(without)
     })
 }

@@ -6,7 +6,8 @@ use std::collections::BTreeSet;
 use super::entry::Entry;
 use super::examine::Examine;
 use super::grouping::{Cause, Link};
-use super::signature::{Signature, applications};
+use super::operators::applications;
+use super::signature::Signature;
 use super::state::Store;
 use super::steps::Step;
 

@@ -3,9 +3,8 @@
 
 mod contexts;
 
-use std::collections::BTreeMap;
-
-use rustc_hash::FxHashMap;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, VecDeque};
 
 use super::event::Event;
 use super::examine::{Examine, Work};
@@ -19,25 +18,29 @@ use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::TermId;
 use crate::solvers::solver::process::Interrupt;
-use crate::support::random::{FuzzRng, below, choose_front};
+use crate::support::random::{FuzzRng, choose_front};
 
 /// Questions before one generation. Between these numbers, their time decides.
 const LEAST_QUESTIONS: usize = 6;
 const MOST_QUESTIONS: usize = 400;
-/// Most of a question's time is the solver's start, so it has the terms of up to so many fresh scripts.
-const SCRIPTS_PER_QUESTION: usize = 8;
+/// Much of a question's time is the solver's start, so it has the terms of up to so many scripts.
+const SCRIPTS_PER_QUESTION: usize = 16;
 /// Each subterm is written out, so a question grows with the square of the script.
 pub(super) const MOST_TOKENS: u64 = 400;
 /// Probes of one operator in one generation, and of all.
 const PER_OPERATOR: usize = 3;
 pub(crate) const MOST_PROBES: u32 = 18;
-/// Comparing may take so many CPU seconds, and then this share of the search.
+/// Probes of one operator that wait for later generations.
+const MOST_WAITING: usize = 48;
+/// Comparing fresh scripts may take so many CPU seconds, and then this share of the search.
 const FIRST_SECONDS: f64 = 20.0;
 const SHARE: f64 = 0.03;
 /// It takes these before any share applies.
 const AT_ONCE_SECONDS: f64 = 1.0;
-/// The search waits for the questions, and its budget of wall time does not stop them.
+/// The search waits for the questions, with all its jobs.
 const MOST_SECONDS_AT_A_TIME: f64 = 2.0;
+/// Listed scripts get that time, or this share of the search if that is more.
+const LISTED_SHARE: f64 = 0.5;
 
 /// The search that asks for probes.
 pub(crate) struct Probing<'a> {
@@ -45,104 +48,157 @@ pub(crate) struct Probing<'a> {
     pub(crate) searched: f64,
     /// The share of those that paces the first seconds of comparing.
     pub(crate) first_share: f64,
-    /// Their terms are compared first, whatever the share. An earlier run's corpus has a script for each rewrite that it reached.
-    pub(crate) seeds: &'a [(String, Script)],
-    /// How many of them are done.
-    pub(crate) compared: &'a mut usize,
-    /// Makes the scripts whose terms are compared after those.
-    pub(crate) fresh: &'a dyn Fn(&mut FuzzRng) -> Script,
+    /// So many scripts are compared whatever the share.
+    pub(crate) listed: usize,
+    /// Gives each of those by its number, and a fresh script for any higher number.
+    pub(crate) script: &'a dyn Fn(usize, &mut FuzzRng) -> Script,
     pub(crate) rng: &'a mut FuzzRng,
 }
 
-/// The probes for the next generation of a search.
-pub(crate) fn probes(
-    store: &mut Store,
-    examiner: &dyn Examine,
-    probing: Probing<'_>,
-    interrupt: &Interrupt,
-) -> Result<Vec<Script>, OracleError> {
-    let Probing { searched, first_share, seeds, compared, fresh, rng } = probing;
-    let spent = store.seconds_for(Purpose::FirstLooks);
-    let allowed = (AT_ONCE_SECONDS + first_share * searched).min(FIRST_SECONDS + SHARE * searched);
-    if !examiner.compares_rewrites() || (spent > allowed && *compared >= seeds.len()) {
-        return Ok(Vec::new());
+/// How far a process has got in its search for lost rewrites.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Prober {
+    compared: usize,
+    waiting: BTreeMap<&'static str, Vec<Script>>,
+}
+
+impl Prober {
+    /// The probes for the next generation of a search.
+    pub(crate) fn probes(
+        &mut self,
+        store: &mut Store,
+        examiner: &dyn Examine,
+        mut probing: Probing<'_>,
+        interrupt: &Interrupt,
+    ) -> Result<Vec<Script>, OracleError> {
+        if !examiner.compares_rewrites() {
+            return Ok(Vec::new());
+        }
+        self.waiting.retain(|operator, probes| !probes.is_empty() && !is_settled(store, operator));
+        let work = Work::new(&[], f64::INFINITY, interrupt);
+        self.compare(store, examiner, &mut probing, &work)?;
+        let probes = self.take(examiner, probing.rng, &work)?;
+        if work.meter.spent().solver_seconds > 0.0 {
+            store.append(Event::Spent(Expense { purpose: Purpose::FirstLooks, spent: work.meter.spent() }));
+        }
+        Ok(probes)
     }
-    let (work, avoided) = (Work::new(&[], f64::INFINITY, interrupt), store.avoided());
-    let available = (allowed - spent).min(MOST_SECONDS_AT_A_TIME);
-    let is_settled = |operator: &str| store.settled().any(|key| key.missing_rewrites.iter().eq([operator]));
-    let mut by_operator: BTreeMap<&str, Vec<Script>> = BTreeMap::new();
-    for asked in 0..MOST_QUESTIONS {
-        let enough = match () {
-            () if *compared < seeds.len() => MOST_SECONDS_AT_A_TIME,
-            () if by_operator.is_empty() => available,
-            // The first difference may be harmless, so it ends only the second half of the time.
-            () => available / 2.0,
+
+    /// Adds the probes of further scripts to the waiting ones, as far as the time allows.
+    fn compare(
+        &mut self,
+        store: &Store,
+        examiner: &dyn Examine,
+        probing: &mut Probing<'_>,
+        work: &Work<'_>,
+    ) -> Result<(), OracleError> {
+        let Probing { searched, first_share, listed, .. } = *probing;
+        let spent = store.seconds_for(Purpose::FirstLooks);
+        let allowed = (AT_ONCE_SECONDS + first_share * searched).min(FIRST_SECONDS + SHARE * searched);
+        if spent > allowed && self.compared >= listed {
+            return Ok(());
+        }
+        let available = (allowed - spent).min(MOST_SECONDS_AT_A_TIME);
+        let avoided = store.avoided();
+        for asked in 0..MOST_QUESTIONS {
+            let enough = match () {
+                () if self.compared < listed => (LISTED_SHARE * searched - spent).max(MOST_SECONDS_AT_A_TIME),
+                () if self.waiting.is_empty() => available,
+                // The first difference may be harmless, so it ends only the second half of the time.
+                () => available / 2.0,
+            };
+            if asked >= LEAST_QUESTIONS && work.meter.spent().solver_seconds > enough {
+                break;
+            }
+            let script = self.next_question(probing);
+            let script = without_cause(&script, &avoided).unwrap_or(script);
+            for rewrite in examiner.rewrites(&script, &|operator| !is_settled(store, operator), work)? {
+                self.waiting.entry(rewrite.operator).or_default().extend(rewrite.probes());
+            }
+        }
+        Ok(())
+    }
+
+    /// One script with the terms of as many of the next ones as fit.
+    fn next_question(&mut self, probing: &mut Probing<'_>) -> Script {
+        let mut all = (probing.script)(self.compared, probing.rng);
+        self.compared += 1;
+        for _ in 1..SCRIPTS_PER_QUESTION {
+            let next = (probing.script)(self.compared, probing.rng);
+            if all.tokens().saturating_add(next.tokens()) > MOST_TOKENS {
+                break;
+            }
+            all = conjoined(&all, &next);
+            if all.logic() != next.logic() {
+                all.remove_logic();
+            }
+            self.compared += 1;
+        }
+        all
+    }
+
+    /// Takes the smallest probes that the target does not answer at once, from each operator in turn. A solver makes up for most
+    /// of the rewrites that it lacks.
+    fn take(&mut self, examiner: &dyn Examine, rng: &mut FuzzRng, work: &Work<'_>) -> Result<Vec<Script>, OracleError> {
+        let mut queues: Vec<(&mut Vec<Script>, usize)> = self.waiting.values_mut().map(|it| (it, 0)).collect();
+        for (queue, _) in &mut queues {
+            choose_front(rng, queue, MOST_WAITING);
+            queue.truncate(MOST_WAITING);
+            queue.sort_by_cached_key(|probe| Reverse(probe.tokens()));
+        }
+        choose_front(rng, &mut queues, usize::MAX);
+        let (mut turns, mut probes) = (VecDeque::from(queues), Vec::new());
+        let end = work.meter.spent().solver_seconds + MOST_SECONDS_AT_A_TIME;
+        while probes.len() < MOST_PROBES as usize
+            && work.meter.spent().solver_seconds < end
+            && let Some((queue, mut taken)) = turns.pop_front()
+        {
+            let Some(probe) = queue.pop() else { continue };
+            if !examiner.answers_at_once(&probe, work)? {
+                probes.push(probe);
+                taken += 1;
+            }
+            if taken < PER_OPERATOR {
+                turns.push_back((queue, taken));
+            }
+        }
+        probes.sort_by_key(Script::tokens);
+        Ok(probes)
+    }
+}
+
+fn is_settled(store: &Store, operator: &str) -> bool {
+    store.settled().any(|key| key.missing_rewrites.len() == 1 && key.lacks_rewrite(operator))
+}
+
+/// A term of a script, and what only the reference simplifies it to.
+#[derive(Debug)]
+pub(crate) struct Rewrite {
+    pub(super) operator: &'static str,
+    pub(super) script: Script,
+    pub(super) term: TermId,
+    pub(super) result: TermId,
+}
+
+impl Rewrite {
+    pub(super) fn probes(&self) -> Vec<Script> {
+        let &Rewrite { ref script, term, result, .. } = self;
+        let mut base = declarations(script);
+        let mut pairs = contexts::around(&mut base, term, result);
+        // Where no context is costly for sure, the terms around it in the script serve too.
+        if !contexts::are_costly(script, term) {
+            let can_compare = |&it: &TermId| script.terms.is_closed(it) && script.terms.sort(it) != Sort::REGLAN;
+            for outer in script.terms.subterms(script.assertions()).filter(can_compare) {
+                pairs.push((outer, base.terms.substitute(outer, |_, it| (it == term).then_some(result))));
+            }
+        }
+        let probe = |(one, other)| {
+            let mut probe = base.clone();
+            let root = probe.terms.applied("distinct", &[one, other])?;
+            probe.commands.extend([Command::Assert(root), Command::CheckSat]);
+            tidy(&mut probe);
+            Some(probe.compacted())
         };
-        if asked >= LEAST_QUESTIONS && work.meter.spent().solver_seconds > enough {
-            break;
-        }
-        let script = next_seeds(seeds, compared).unwrap_or_else(|| {
-            (1..SCRIPTS_PER_QUESTION).fold(fresh(rng), |all, _| joined(&all, &fresh(rng)).unwrap_or(all))
-        });
-        let probes = examiner.probes(&without_cause(&script, &avoided).unwrap_or(script), &work)?;
-        for (operator, probe) in probes.into_iter().filter(|(operator, _)| !is_settled(operator)) {
-            by_operator.entry(operator).or_default().push(probe);
-        }
+        pairs.into_iter().filter(|(one, other)| one != other).filter_map(probe).collect()
     }
-    store.append(Event::Spent(Expense { purpose: Purpose::FirstLooks, spent: work.meter.spent() }));
-    let (mut by_operator, mut probes) = (by_operator.into_values().collect::<Vec<_>>(), Vec::new());
-    let served = by_operator.len().min(MOST_PROBES as usize);
-    choose_front(rng, &mut by_operator, served);
-    for _ in 0..PER_OPERATOR {
-        let left = by_operator.iter_mut().filter(|scripts| !scripts.is_empty());
-        probes.extend(left.map(|scripts| scripts.swap_remove(below(rng, scripts.len()))));
-    }
-    probes.truncate(MOST_PROBES as usize);
-    probes.sort_by_key(Script::tokens);
-    Ok(probes)
-}
-
-/// As many of the next seeds as fit into one question; `None` if all are compared.
-fn next_seeds(seeds: &[(String, Script)], compared: &mut usize) -> Option<Script> {
-    let mut all = seeds.get(*compared)?.1.clone();
-    *compared += 1;
-    while let Some(more) = seeds.get(*compared).and_then(|(_, seed)| joined(&all, seed)) {
-        all = more;
-        *compared += 1;
-    }
-    Some(all)
-}
-
-/// One script with the terms of both; `None` if that is too long for a question.
-fn joined(one: &Script, other: &Script) -> Option<Script> {
-    (one.tokens().saturating_add(other.tokens()) <= MOST_TOKENS).then(|| {
-        let mut both = conjoined(one, other);
-        both.commands.retain(|it| one.logic() == other.logic() || !matches!(it, Command::SetLogic(_)));
-        both
-    })
-}
-
-/// The probes of some rewrites. Where no context is costly for sure, the terms around them in the script serve too.
-pub(super) fn of_rewrite(script: &Script, results: &FxHashMap<TermId, TermId>) -> Vec<Script> {
-    let (mut base, mut pairs) = (declarations(script), Vec::new());
-    let has_costly = results.keys().all(|&term| contexts::are_costly(script, term));
-    let roots = script.assertions().chain(results.keys().copied());
-    for term in script.terms.subterms(roots).filter(|&term| script.terms.is_closed(term)) {
-        let other = base.terms.substitute(term, |_, it| results.get(&it).copied());
-        if other == term {
-            continue;
-        }
-        pairs.extend((!has_costly && script.terms.sort(term) != Sort::REGLAN).then_some((term, other)));
-        if results.contains_key(&term) {
-            pairs.extend(contexts::around(&mut base, term, other));
-        }
-    }
-    let probe = |(term, other)| {
-        let mut probe = base.clone();
-        let root = probe.terms.applied("distinct", &[term, other])?;
-        probe.commands.extend([Command::Assert(root), Command::CheckSat]);
-        tidy(&mut probe);
-        Some(probe.compacted())
-    };
-    pairs.into_iter().filter_map(probe).collect()
 }

@@ -1,5 +1,6 @@
 //! The installed solvers in their roles: they examine the candidates of a run and of a triage alike.
 
+mod changes;
 mod confirmation;
 pub(crate) mod cores;
 mod cures;
@@ -8,6 +9,7 @@ mod onset;
 mod narrowing;
 mod reduction;
 mod rewrites;
+mod simplification;
 pub(crate) mod widening;
 
 use std::hash::BuildHasher;
@@ -19,10 +21,11 @@ use rustc_hash::FxBuildHasher;
 use super::entry::Entry;
 use super::event::{Explained, Fact, Setting};
 use super::examine::{Error, Examine, Runs, Work};
+use super::probes::Rewrite;
 use super::state::Store;
 use super::steps::Step;
 use crate::defects::explain::explainer::Explainer;
-use crate::defects::explain::{Location, Sampler, WhereTime, are_versions};
+use crate::defects::explain::{Changes, Location, Sampler, WhereTime, are_versions};
 use crate::defects::known::Pattern;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::comparison::Comparison;
@@ -86,6 +89,7 @@ pub(crate) struct Session {
     pub(super) known: Vec<Pattern>,
     setting: Setting,
     sampler: Sampler,
+    changes: OnceLock<Option<Changes>>,
     quick: OnceLock<Duration>,
     pool: rayon::ThreadPool,
 }
@@ -132,6 +136,7 @@ impl Session {
             known,
             setting,
             sampler: Sampler::default(),
+            changes: OnceLock::new(),
             quick: OnceLock::new(),
             pool: crate::support::threads::thread_pool(jobs)?,
         })
@@ -172,6 +177,11 @@ impl Session {
     /// Whether the reference is another version or build of the target.
     fn has_versions(&self) -> bool {
         self.setting.has_versions
+    }
+
+    /// Whether that has another version number too.
+    fn has_releases(&self) -> bool {
+        self.has_versions() && self.target.version() != self.references.version()
     }
 
     fn cores<'a>(&'a self, work: &'a Work<'_>, is_over: &'a (dyn Fn() -> bool + Sync)) -> Cores<'a> {
@@ -302,8 +312,18 @@ impl Examine for Session {
         self.has_versions() && ["z3", "cvc5"].iter().any(|family| self.setting.family.starts_with(family))
     }
 
-    fn probes(&self, script: &Script, work: &Work<'_>) -> Result<Vec<(&'static str, Script)>, OracleError> {
-        self.probes_of(script, work)
+    fn rewrites(
+        &self,
+        script: &Script,
+        is_wanted: &dyn Fn(&str) -> bool,
+        work: &Work<'_>,
+    ) -> Result<Vec<Rewrite>, OracleError> {
+        self.lost_rewrites(script, is_wanted, work)
+    }
+
+    fn answers_at_once(&self, script: &Script, work: &Work<'_>) -> Result<bool, OracleError> {
+        let cores = self.cores(work, &|| false);
+        Ok(cores.slow().screen_target(script, None, SHORTEST_QUICK, work.interrupt)?.answer.is_solved())
     }
 
     fn locates(&self) -> bool {

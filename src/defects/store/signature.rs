@@ -5,12 +5,14 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::operators::{MEMBERSHIP, OPEN_RANGE, applications, operator_of_rewrite};
 use super::theory::theory_of;
+use crate::defects::explain::Change;
 use crate::defects::oracle::needs::Need;
 use crate::defects::reports::Onset;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::term::{Head, TermId, Terms};
+use crate::smt::smtlib::script::Script;
+use crate::smt::smtlib::term::Head;
 use crate::support::markdown::code;
 
 pub(crate) type Operators = BTreeSet<String>;
@@ -48,8 +50,6 @@ const DEFINING: [(&str, &[&str]); 4] = [
     ("str.substr", &["str.at", "str.prefixof", "str.suffixof", "str.contains"]),
     ("str.to_int", &["str.from_int"]),
 ];
-/// Among the operators of a signature, this is a range with an argument that is not a literal.
-pub(super) const OPEN_RANGE: &str = "re.range";
 /// From this width on, those are hard for every solver that bit-blasts.
 const WIDE: u32 = 8;
 
@@ -63,6 +63,9 @@ pub(crate) struct Signature {
     pub(crate) needs: BTreeSet<Need>,
     /// The operators of terms that only the reference simplifies, where the target is quick on the simplified script.
     pub(crate) missing_rewrites: Operators,
+    /// Whether [`MEMBERSHIP`] among those means only that operator. In the stores of releases it means any regular expression.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) membership_only: bool,
     /// Whether the one missing rewrite is all that it needs: the reference is slow too where it cannot apply that.
     pub(crate) sufficient: bool,
     /// Whether the reference is another version of the target.
@@ -70,6 +73,9 @@ pub(crate) struct Signature {
     /// Whether that has another version number too. The two then differ in many places.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) across_releases: bool,
+    /// The changed functions that the target runs on it, or on the terms of its missing rewrites. Empty unless the builds differ in few.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) changes: BTreeSet<Change>,
     /// If releases between the two are set up.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) onset: Option<Onset>,
@@ -84,38 +90,12 @@ pub(crate) struct Signature {
     pub(crate) theory: String,
 }
 
-/// The operator of a term. Operators that solvers handle in one place have one name.
-pub(super) fn operator_of(terms: &Terms, term: TermId) -> Option<&'static str> {
-    let Head::Operator(operator) = terms.head(term) else { return None };
-    let is_literal = |term: TermId| matches!(terms.head(term), Head::Literal(_));
-    let is_number = |term| {
-        is_literal(term)
-            || matches!((terms.head(term), terms.arguments(term)), (Head::Operator(op), &[it]) if op.name() == "-" && is_literal(it))
-    };
-    Some(match operator.name() {
-        "str.<=" => "str.<",
-        "<=" | ">" | ">=" => "<",
-        "distinct" => "=",
-        "bvule" | "bvugt" | "bvuge" | "bvslt" | "bvsle" | "bvsgt" | "bvsge" => "bvult",
-        "*" if terms.arguments(term).iter().filter(|&&factor| !is_number(factor)).count() < 2 => "+",
-        // Solvers handle a range with a variable bound apart from all other regular expressions.
-        OPEN_RANGE if !terms.arguments(term).iter().all(|&it| is_literal(it)) => OPEN_RANGE,
-        name if name.starts_with("re.") || name == "str.to_re" => "str.in_re",
-        name => name,
-    })
-}
-
 /// Whether an operator tells something about a cause.
 pub(super) fn is_specific(operator: &str) -> bool {
     !BASIC.contains(&operator) && !CONNECTIVES.contains(&operator)
 }
 
-pub(super) fn applications(script: &Script) -> impl Iterator<Item = (TermId, &'static str)> {
-    let roots = script.commands.iter().flat_map(Command::terms);
-    script.terms.subterms(roots).filter_map(|term| Some((term, operator_of(&script.terms, term)?)))
-}
-
-/// The operators of a script that [`operator_of`] calls `name`.
+/// The operators of a script that have this common name.
 fn spellings(name: &str, script: &Script) -> BTreeSet<&'static str> {
     let own = |(term, common)| match script.terms.head(term) {
         Head::Operator(operator) if common == name => Some(operator.name()),
@@ -130,7 +110,7 @@ impl Signature {
         let all: BTreeSet<&str> = applications(script).map(|(_, name)| name).collect();
         let mut operators: Operators = all.iter().filter(|name| is_specific(name)).map(|&name| name.into()).collect();
         if operators.contains(OPEN_RANGE) {
-            operators.remove("str.in_re");
+            operators.remove(MEMBERSHIP);
         }
         if operators.is_empty() {
             operators.extend(BASIC.into_iter().find(|name| all.contains(name)).map(str::to_owned));
@@ -143,8 +123,23 @@ impl Signature {
 
     /// What all witnesses of a cause with this first witness must share.
     pub(crate) fn key(&self) -> Self {
-        let operators = if self.missing_rewrites.is_empty() { &self.operators } else { &self.missing_rewrites }.clone();
+        let operators = self.named().iter().map(|name| operator_of_rewrite(name).to_owned()).collect();
         Signature { operators, ..self.clone() }
+    }
+
+    /// The operators that its cause is named after.
+    pub(super) fn named(&self) -> &Operators {
+        if self.missing_rewrites.is_empty() { &self.operators } else { &self.missing_rewrites }
+    }
+
+    pub(super) fn lacks_rewrite(&self, name: &str) -> bool {
+        self.missing_rewrites.contains(name)
+            || (!self.membership_only && self.missing_rewrites.contains(operator_of_rewrite(name)))
+    }
+
+    pub(super) fn shares_rewrite(&self, other: &Signature) -> bool {
+        self.missing_rewrites.iter().any(|it| other.lacks_rewrite(it))
+            || other.missing_rewrites.iter().any(|it| self.lacks_rewrite(it))
     }
 
     /// This key in words, with each operator as the witness's `script` spells it. A missing rewrite is named by the outer term,
@@ -168,6 +163,17 @@ impl Signature {
     pub(super) fn leads_to(&self, operator: &str) -> bool {
         let mut defined = DEFINING.iter().filter(|(by, _)| *by == operator).flat_map(|(_, defined)| *defined);
         !is_specific(operator) || self.operators.contains(operator) || defined.any(|it| self.operators.contains(*it))
+    }
+
+    /// The change that is its cause, because it runs no other.
+    pub(super) fn only_change(&self) -> Option<&Change> {
+        self.changes.first().filter(|_| self.changes.len() == 1)
+    }
+
+    /// Whether both run changed functions, and none in common.
+    pub(super) fn runs_other_changes(&self, other: &Signature) -> bool {
+        let is_shared = |ours: &Change| other.changes.iter().any(|it| it.function == ours.function);
+        !self.changes.is_empty() && !other.changes.is_empty() && !self.changes.iter().any(is_shared)
     }
 
     /// Whether different releases cure the two.
@@ -249,7 +255,7 @@ impl Signature {
             return NONLINEAR_BITS.iter().map(|&name| Operators::from([name.into()])).collect();
         }
         let is_all = self.needs.is_empty() && self.operators.iter().all(|name| is_specific(name));
-        Vec::from_iter(is_all.then(|| self.operators.clone()))
+        Vec::from_iter(is_all.then(|| self.named().clone()))
     }
 }
 

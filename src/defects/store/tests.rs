@@ -15,7 +15,9 @@ use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
 
+mod changes;
 mod folders;
+mod rewrites;
 
 const AT: &str = r#"(= (str.at a n) "x")"#;
 const NUMBER: &str = "(= (str.from_int n) a)";
@@ -199,56 +201,6 @@ fn the_two_parts_of_a_single_script_are_not_joined_by_a_guess() {
     store.note(part, Fact::Reduced(Box::new(Reduced::imported(script(BOTH)))));
     store.group();
     assert_eq!(groups(&store), [[0], [1]]);
-}
-
-#[test]
-fn probes_compare_a_rewritten_term_in_costly_contexts() {
-    let mut script = script("(str.prefixof a (str.from_int 7))");
-    let (term, _) = signature::applications(&script).find(|(_, name)| *name == "str.from_int").expect("there");
-    let results = [(term, script.terms.string(&[u32::from('7')]))].into_iter().collect();
-    let setting = empty(Path::new("")).setting().clone();
-    let all: String = probes::of_rewrite(&script, &results).iter().map(|it| setting.text(it)).collect();
-    for context in
-        ["(str.< (str.++ var0 _ var1) (str.++ var1 _ var0))", "(str.replace (str.++ var0 _ var1) (str.++ _ var0) var2)"]
-    {
-        let [one, other] = ["(str.from_int 7)", "\"7\""].map(|term| context.replace('_', term));
-        assert!(all.contains(&format!("(distinct {one} {other})")), "{all}");
-    }
-}
-
-#[test]
-fn a_probe_makes_a_string_of_a_term_of_any_other_sort() {
-    let setting = empty(Path::new("")).setting().clone();
-    for (equation, expected) in [
-        ("(= (str.len a) 1)", "(str.++ var0 (str.at var2 (str.len a)) var1)"),
-        ("(= (str.prefixof a a) true)", "(str.++ var0 (ite (str.prefixof a a) var2 var0) var1)"),
-        ("(= (re.* re.all) re.all)", "(str.++ var0 (ite (str.in_re var2 (re.* re.all)) var2 var0) var1)"),
-    ] {
-        let script = script(equation);
-        let sides = script.terms.arguments(script.assertions().next().expect("one"));
-        let probes = probes::of_rewrite(&script, &[(sides[0], sides[1])].into_iter().collect());
-        assert!(probes.len() == 3 && probes.iter().all(|it| setting.text(it).contains(expected)), "{equation}");
-    }
-}
-
-#[test]
-fn a_probe_puts_a_term_of_another_theory_into_a_wide_product_if_its_logic_allows_that() {
-    let probes = |logic: &str| {
-        let text = format!(
-            "(set-logic {logic})(declare-const m (Array Int Int))(assert (= (store m 0 (select m 0)) m))(check-sat)"
-        );
-        let script = parse(&text, "test", &ParseOptions::default()).expect("a script");
-        let sides = script.terms.arguments(script.assertions().next().expect("one"));
-        let probes = probes::of_rewrite(&script, &[(sides[0], sides[1])].into_iter().collect());
-        probes.iter().map(|it| empty(Path::new("")).setting().text(it)).collect::<String>()
-    };
-    let [one, other] = ["(store m 0 (select m 0))", "m"]
-        .map(|term| format!("(bvmul (bvmul var0 (ite (= {term} var3) var2 var0)) var1)"));
-    let wide = probes("ALL");
-    assert!(wide.contains(&format!("(distinct {one} {other})")) && wide.contains("(_ BitVec 32)"), "{wide}");
-    for narrow in ["QF_ALIA", "QF_AUFDTLIA", "HORN"].map(probes) {
-        assert!(narrow.contains("(distinct ") && !narrow.contains("BitVec"), "{narrow}");
-    }
 }
 
 #[test]

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::setup::Setup;
 use crate::defects::known::{self, Numbers, Pattern, PatternError, neutralised};
-use crate::defects::store::{Operators, Signature, without_cause};
+use crate::defects::store::{Operators, Prober, Signature, without_cause};
 use crate::fuzzing::record::Lesson;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
@@ -32,8 +32,7 @@ pub(super) struct Knowledge {
     reduced: BTreeSet<Operators>,
     /// Further scripts for the next generation.
     pub(super) probes: Vec<Script>,
-    /// How many seeds this process has searched for missing rewrites.
-    pub(super) compared_seeds: usize,
+    pub(super) prober: Prober,
     /// CPU seconds of all lessons.
     pub(super) seconds: f64,
     /// All lessons of the run that is replayed; none before they were read.

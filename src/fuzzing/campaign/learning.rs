@@ -10,9 +10,9 @@ use super::knowledge::STREAM;
 use super::run::Campaign;
 use super::setup::Source;
 use crate::defects::oracle::OracleError;
-use crate::defects::store::{Examine, Probing, probes};
+use crate::defects::store::{Examine, Probing};
 use crate::fuzzing::record::{Lesson, read_lessons};
-use crate::support::random::rng_for;
+use crate::support::random::{FuzzRng, rng_for};
 
 /// Time without a new witness gets a line when it reaches this share of all, so that a night has hundreds of such lines at most.
 const WORTH_A_LINE: f64 = 0.02;
@@ -40,10 +40,16 @@ impl Campaign<'_> {
             let searched = self.state.totals.charged_seconds - self.state.knowledge.seconds;
             let rng = &mut rng_for(setup.config.seed ^ STREAM, generation, u32::MAX);
             let before = self.store.learning_seconds();
-            let (seeds, compared) = (setup.seeds, &mut self.state.knowledge.compared_seeds);
-            let probing =
-                Probing { searched, first_share: share, seeds, compared, fresh: &|rng| setup.fresh.generate(rng), rng };
-            match probes(&mut self.store, examiner, probing, setup.interrupt) {
+            // An earlier run's corpus, which is among the seeds, has a script for each rewrite that it reached.
+            let examples = setup.general.examples();
+            let script = &|number: usize, rng: &mut FuzzRng| match number.checked_sub(examples) {
+                None => setup.general.example(number, rng),
+                Some(seed) => setup.seeds.get(seed).map_or_else(|| setup.fresh.generate(rng), |it| it.1.clone()),
+            };
+            let probing = Probing { searched, first_share: share, listed: examples + setup.seeds.len(), script, rng };
+            let deadline = self.clock.deadline(self.search_budget());
+            let (prober, store) = (&mut self.state.knowledge.prober, &mut self.store);
+            match setup.interrupt.until(deadline, |halt| prober.probes(store, examiner, probing, halt)) {
                 Err(OracleError::Interrupted) => {}
                 probes => self.state.knowledge.probes = probes?,
             }

@@ -11,6 +11,7 @@ mod sorts;
 mod terms;
 mod definitions;
 mod commands;
+mod examples;
 mod trials;
 
 pub(crate) use vocabulary::{Settings, Vocabulary};
@@ -23,12 +24,15 @@ use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::symbol::Symbol;
 use crate::support::random::{FuzzRng, pick};
 use draft::Draft;
+use examples::Subject;
 use parts::Part;
 
 /// Features that are drawn for one script, at most. Our reader refuses a few that solvers take, such as some lambdas.
 const ATTEMPTS: usize = 16;
 /// Scripts with the same features among which one is chosen.
 const CHOICES: usize = 8;
+/// Examples of each operator. They differ in their sorts, and in the operators of their arguments.
+const EXAMPLES: usize = 8;
 
 /// A kind of script that gets its own share of the time.
 #[derive(Debug)]
@@ -53,6 +57,7 @@ pub(crate) struct General {
     pub(crate) families: Vec<Family>,
     /// Their vocabularies without commands, definitions and binders.
     plain: Vec<Vocabulary>,
+    subjects: Vec<Subject>,
 }
 
 impl General {
@@ -73,8 +78,19 @@ impl General {
                 families.push(Family { name: part.name, theory: part.theory, vocabulary });
             }
         }
-        let plain = families.iter().map(|family| family.vocabulary.plain()).collect();
-        General { families, plain }
+        let plain: Vec<_> = families.iter().map(|family| family.vocabulary.plain()).collect();
+        General { families, subjects: Subject::all_of(&plain), plain }
+    }
+
+    /// The number of its [examples](Self::example).
+    pub(crate) fn examples(&self) -> usize {
+        EXAMPLES * self.subjects.len()
+    }
+
+    /// A few small applications of one operator. The numbers go round all operators.
+    pub(crate) fn example(&self, number: usize, rng: &mut FuzzRng) -> Script {
+        let subject = &self.subjects[number % self.subjects.len()];
+        (0..ATTEMPTS).find_map(|_| read(&subject.script(&self.plain[subject.vocabulary], rng)?)).unwrap_or_default()
     }
 
     /// That of a generator's name, if no solver can be asked.

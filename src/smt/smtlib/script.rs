@@ -210,6 +210,10 @@ impl Script {
             || self.queries().nth(1).is_some()
     }
 
+    pub(crate) fn remove_logic(&mut self) {
+        self.commands.retain(|command| !matches!(command, Command::SetLogic(_)));
+    }
+
     /// Symbols and literals of all terms, a shared subterm counted each time that it occurs; saturates.
     pub fn tokens(&self) -> u64 {
         let mut counts: Vec<u64> = Vec::with_capacity(self.terms.len());

@@ -5,12 +5,16 @@
 
 use std::hash::Hasher;
 use std::ops::Range;
+use std::path::PathBuf;
 
 use anyhow::{Context, ensure};
 use gimli::{BaseAddresses, CieOrFde, EhFrame, LittleEndian, UnwindSection};
 use iced_x86::{ConstantOffsets, Decoder, DecoderOptions, Instruction, Mnemonic, OpKind};
 use object::{Architecture, Object, ObjectKind, ObjectSection, ObjectSymbol, SymbolKind};
-use rustc_hash::{FxHashMap, FxHasher};
+use rustc_hash::{FxHashMap, FxHashSet, FxHasher};
+
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::process::Interrupt;
 
 /// A file's machine code. Addresses are those of the file, as `addr2line` takes them.
 #[derive(Debug)]
@@ -42,6 +46,24 @@ struct Text<'a> {
 }
 
 impl Code {
+    /// The file that has most of a solver, and its code.
+    pub(crate) fn of(solver: &Solver, interrupt: &Interrupt) -> anyhow::Result<(PathBuf, Code)> {
+        let file = solver.code_file(interrupt);
+        let code = std::fs::read(&file).map_err(anyhow::Error::from).and_then(|bytes| Code::read(&bytes));
+        code.with_context(|| format!("cannot find the blocks of {}", file.display())).map(|code| (file, code))
+    }
+
+    /// The compiler moves the paths that it expects never to run into functions of their own. These are the others.
+    pub(crate) fn main_functions(&self) -> impl Iterator<Item = &Function> {
+        self.functions.iter().filter(|it| !it.symbol.contains(".cold"))
+    }
+
+    /// The functions whose instructions `other` has nowhere. Names are not compared, so this works on stripped files too.
+    pub(crate) fn changed_from(&self, other: &Code) -> Vec<&Function> {
+        let known: FxHashSet<u64> = other.functions.iter().map(|it| it.hash).collect();
+        self.main_functions().filter(|it| !known.contains(&it.hash)).collect()
+    }
+
     pub(crate) fn read(bytes: &[u8]) -> anyhow::Result<Self> {
         let file = object::File::parse(bytes).ok().filter(|file| file.architecture() == Architecture::X86_64);
         let file = file.context("it is not x86-64 code")?;

@@ -299,7 +299,9 @@ fn reason_unknown(line: &str) -> Option<&str> {
 /// What an `unknown` with this reason amounts to.
 fn unknown_because(reason: &str) -> Answer {
     let lower = reason.to_lowercase();
-    if lower.contains("unsupported operator") || lower.contains("not supported") {
+    // A step of Z3 that asks for simplified input has met an operator that an earlier step should have removed.
+    let is_unsimplified = lower.contains("simplif");
+    if (lower.contains("unsupported operator") || lower.contains("not supported")) && !is_unsimplified {
         Answer::Unsupported(message(reason))
     } else if lower == "timeout" {
         Answer::Timeout

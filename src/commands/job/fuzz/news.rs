@@ -15,7 +15,7 @@ use crate::defects::oracle::testimony::Testimony;
 use crate::defects::reports::CauseReport;
 use crate::defects::reports::severity::Severity;
 use crate::defects::store::views::REPORT_JSON;
-use crate::support::markdown::plain;
+use crate::support::markdown::{code, plain};
 use crate::support::storage::{RunDirectory, names, read_json};
 
 /// A new defect or finding.
@@ -74,7 +74,8 @@ fn in_brief(cause: &CauseReport) -> String {
     let stuck = cause.function.as_ref().map(|_| format!("stuck in {}", cause.function_cell()));
     let onset = cause.onset.as_ref().map(|it| format!("{} answers and {} does not", it.good, it.bad));
     let since = cause.culprit.as_ref().map(ToString::to_string).or(onset).map(|it| plain(&it));
-    [Some(cause.summary.clone()), stuck, since].into_iter().flatten().collect::<Vec<_>>().join("; ")
+    let change = cause.changed_function.as_ref().map(|it| format!("the change is in {}", code(it)));
+    [Some(cause.summary.clone()), change, stuck, since].into_iter().flatten().collect::<Vec<_>>().join("; ")
 }
 
 /// The wrong results among a hunt's findings, with the crashes last. Alike ones are one, whichever of the two solvers has them.

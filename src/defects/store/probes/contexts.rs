@@ -19,6 +19,8 @@ enum Shape {
 
 /// At this width Z3 takes long to prove two products equal, and cvc5 two quotients.
 const WIDTH: u32 = 32;
+/// From this width on a term is a factor itself. As a condition it often becomes the same circuit in both forms.
+const LEAST_WIDTH: u32 = 16;
 
 const X: Shape = Variable(0);
 const Y: Shape = Variable(1);
@@ -76,12 +78,16 @@ fn sort_around(script: &Script, term: TermId) -> Sort {
         _ => terms.sort(term),
     };
     let may_widen = script.logic().is_none_or(|logic| logic.as_str() == "ALL" || logic.as_str().contains("BV"));
-    if own != Sort::STRING && may_widen { Sort::bit_vec(WIDTH) } else { own }
+    if !is_costly(own) && may_widen { Sort::bit_vec(WIDTH) } else { own }
 }
 
 /// Whether the contexts of an application are costly whatever it is.
 pub(super) fn are_costly(script: &Script, term: TermId) -> bool {
-    [Sort::STRING, Sort::bit_vec(WIDTH)].contains(&sort_around(script, term))
+    is_costly(sort_around(script, term))
+}
+
+fn is_costly(sort: Sort) -> bool {
+    sort == Sort::STRING || sort.width().is_some_and(|width| width >= LEAST_WIDTH)
 }
 
 /// An application and its other form in each context. The script gets the variables.

@@ -4,13 +4,13 @@ use super::{Session, careful};
 use crate::defects::known::{Numbers, neutralised};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::needs::Need;
-use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow, Symptom};
 use crate::defects::store::entry::Entry;
 use crate::defects::store::event::{Dismissal, Fact, Form, Stored};
 use crate::defects::store::examine::Work;
 use crate::defects::store::masking::{masked, pieces, with_assertions};
+use crate::defects::store::operators::MEMBERSHIP;
 use crate::defects::store::signature::{Operators, Signature, is_specific};
 use crate::smt::operator::declarations::assertion_indices;
 use crate::smt::operator::normal::{OPENINGS, opened};
@@ -176,10 +176,12 @@ impl Session {
         Ok(Signature {
             operators,
             needs,
+            changes: self.changes_run_by(script, &missing_rewrites, work)?,
+            membership_only: missing_rewrites.contains(MEMBERSHIP),
             missing_rewrites,
             sufficient,
             regression,
-            across_releases: regression && self.target.version() != self.references.version(),
+            across_releases: self.has_releases(),
             onset: None,
             theory,
             gives_up: work.symptom == Symptom::GivesUp,

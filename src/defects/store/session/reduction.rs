@@ -14,7 +14,8 @@ use crate::defects::reduce::{Ended, Reduction, reduce};
 use crate::defects::store::entry::Entry;
 use crate::defects::store::event::{Dismissal, Fact, Form, Reduced, Stored};
 use crate::defects::store::examine::{Examine, Work};
-use crate::defects::store::signature::{Operators, Signature, applications};
+use crate::defects::store::operators::has_named;
+use crate::defects::store::signature::{Operators, Signature};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
 
@@ -157,7 +158,7 @@ impl Property for SameCause<'_> {
             self.ended_early.store(true, Ordering::Relaxed);
             return Ok(Judgement::Fails);
         }
-        let lacks_operator = self.needs_one && !applications(script).any(|(_, name)| self.differing.contains(name));
+        let lacks_operator = self.needs_one && !self.differing.iter().any(|name| has_named(script, name));
         if lacks_operator || self.pattern.is_some_and(|pattern| !pattern.occurs(script)) {
             return Ok(Judgement::Fails);
         }

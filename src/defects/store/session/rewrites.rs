@@ -2,39 +2,38 @@
 //! cause if the target is quick on the script with the reference's result.
 
 use std::collections::BTreeMap;
-use std::fmt::Write;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::narrowing::IsSlow;
+use super::simplification::{read_result, words};
 use super::{SHORTEST_SHORT, Session};
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::caveats::Caveat;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::store::examine::{Examine, Work};
-use crate::defects::store::masking::{declarations, hidden, replaced};
-use crate::defects::store::probes::{MOST_TOKENS, of_rewrite};
-use crate::defects::store::signature::{Operators, operator_of};
-use crate::smt::operator::normal::{Opening, opened};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print, print_term};
+use crate::defects::store::masking::{hidden, replaced};
+use crate::defects::store::operators::rewrite_of;
+use crate::defects::store::probes::{MOST_TOKENS, Rewrite};
+use crate::defects::store::signature::Operators;
+use crate::smt::smtlib::printer::print_term;
 use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::signature::table;
-use crate::smt::smtlib::term::{Head, TermId, Terms};
+use crate::smt::smtlib::term::{TermId, Terms};
 use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::evaluate::written::text_for;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Limits;
 
 /// Differences that are tested in one script.
 const MOST_TESTS: usize = 8;
-/// Printed behind each result.
-const END: &str = "end-of-term";
 
-/// The innermost terms that are simplified differently, by operator, each with the reference's result.
-type Differences = BTreeMap<&'static str, Vec<(TermId, String)>>;
+/// A term that target and reference simplify differently, although they agree on its arguments.
+#[derive(Debug)]
+struct Difference {
+    term: TermId,
+    of_target: String,
+    of_reference: String,
+}
+
+/// By operator.
+type Differences = BTreeMap<&'static str, Vec<Difference>>;
+
 impl Session {
     /// The operators whose rewrite makes the script quick, and the script with the reference's other rewrites applied.
     pub(super) fn missing_rewrites(
@@ -45,12 +44,17 @@ impl Session {
     ) -> Result<(Script, Operators), OracleError> {
         let dialect = self.references.dialect();
         let (mut differences, mut missing) = (self.differences(&script, work)?, Operators::new());
+        if let Some(unfolded) = self.unfolded(&script, &differences, work)?
+            && is_slow(&unfolded)?
+        {
+            (differences, script) = (self.differences(&unfolded, work)?, unfolded);
+        }
         for _ in 0..MOST_TESTS {
             let Some((operator, terms)) = differences.pop_first() else { break };
-            let Some(rewritten) = with_results(&script, &terms, dialect)
-                .map(|(it, by)| replaced(it, &by))
-                .filter(|it| *it != script.compacted())
-            else {
+            let mut both = script.clone();
+            let read = |it: &Difference| Some((it.term, read_result(&mut both, it.term, &it.of_reference, dialect)?));
+            let results: Option<FxHashMap<_, _>> = terms.iter().map(read).collect();
+            let Some(rewritten) = results.map(|by| replaced(both, &by)).filter(|it| *it != script.compacted()) else {
                 continue;
             };
             if is_slow(&rewritten)? {
@@ -90,31 +94,45 @@ impl Session {
         Ok(ran_out(&timed, question.limit))
     }
 
-    /// The probes of each difference in a script, with its operator.
-    pub(super) fn probes_of(
+    /// The reference's rewrites in a script that the target does not make, as far as their operators are wanted.
+    pub(super) fn lost_rewrites(
         &self,
         script: &Script,
+        is_wanted: &dyn Fn(&str) -> bool,
         work: &Work<'_>,
-    ) -> Result<Vec<(&'static str, Script)>, OracleError> {
-        let dialect = self.references.dialect();
-        let outer = self.differences(script, work)?;
-        let terms: Vec<TermId> = outer.values().flatten().map(|&(term, _)| term).collect();
-        let texts = self.simplified(self.target.screening(work.interrupt).solver(), script, &terms, work)?;
-        let (mut script, mut ours) = (script.clone(), FxHashMap::default());
-        for result in terms.into_iter().zip(texts).filter(|(_, text)| words(text).len() as u64 <= MOST_TOKENS) {
-            if let Some((both, by)) = with_results(&script, &[result], dialect) {
-                script = both;
-                ours.extend(by);
+    ) -> Result<Vec<Rewrite>, OracleError> {
+        let mut differences = self.differences(script, work)?;
+        differences.retain(|operator, _| is_wanted(operator));
+        let unfolded = self.unfolded(script, &differences, work)?;
+        if let Some(unfolded) = &unfolded {
+            differences = self.differences_in(unfolded, unfolded.assertions(), work)?;
+        }
+        let mut rewrites = Vec::new();
+        for (operator, terms) in differences.into_iter().filter(|(operator, _)| is_wanted(operator)) {
+            for Difference { term, of_reference, .. } in terms {
+                let mut script = unfolded.as_ref().unwrap_or(script).clone();
+                let result = read_result(&mut script, term, &of_reference, self.references.dialect());
+                rewrites.extend(result.map(|result| Rewrite { operator, script, term, result }));
             }
         }
-        let inner = self.differences_in(&script, ours.values().copied(), work)?;
-        let mut probes = Vec::new();
-        for (operator, result) in deepest(&script.terms, &outer, &ours, &inner) {
-            if let Some((both, by)) = with_results(&script, std::slice::from_ref(result), dialect) {
-                probes.extend(of_rewrite(&both, &by).into_iter().map(|probe| (operator, probe)));
+        Ok(rewrites)
+    }
+
+    /// The script with the target's own result for each term whose difference is that of another operator; `None` if it has no
+    /// such term. A solver rewrites some operators into others, and one lost rewrite must not become a cause for each of them.
+    fn unfolded(&self, script: &Script, outer: &Differences, work: &Work<'_>) -> Result<Option<Script>, OracleError> {
+        let (mut script, mut results) = (script.clone(), FxHashMap::default());
+        for Difference { term, of_target, .. } in outer.values().flatten() {
+            if words(of_target).len() as u64 <= MOST_TOKENS
+                && let Some(result) = read_result(&mut script, *term, of_target, self.setting.dialect)
+                && result != *term
+            {
+                results.insert(*term, result);
             }
         }
-        Ok(probes)
+        let inner = self.differences_in(&script, results.values().copied(), work)?;
+        results.retain(|&term, &mut result| differs_elsewhere(&script.terms, term, result, &inner));
+        Ok((!results.is_empty()).then(|| replaced(script, &results)))
     }
 
     /// One term for each of these missing rewrites, with what the target and the reference simplify it to.
@@ -126,12 +144,22 @@ impl Session {
     ) -> Result<Vec<[String; 3]>, OracleError> {
         let mut examples = Vec::new();
         for (_, mut terms) in self.differences(script, work)?.into_iter().filter(|(it, _)| missing.contains(*it)) {
-            let (term, theirs) = terms.swap_remove(0);
-            let ours = self.simplified(self.target.solver(), script, &[term], work)?.pop();
+            let Difference { term, of_target, of_reference } = terms.swap_remove(0);
             let text = print_term(&script.terms, term, self.setting.dialect).ok();
-            examples.extend(text.zip(ours).map(|(text, ours)| [text, ours, theirs]));
+            examples.extend(text.map(|text| [text, of_target, of_reference]));
         }
         Ok(examples)
+    }
+
+    /// The terms at which these rewrites are missing.
+    pub(super) fn differing_terms(
+        &self,
+        script: &Script,
+        missing: &Operators,
+        work: &Work<'_>,
+    ) -> Result<Vec<TermId>, OracleError> {
+        let differences = self.differences(script, work)?.into_iter().filter(|(it, _)| missing.contains(*it));
+        Ok(differences.flat_map(|(_, terms)| terms).map(|it| it.term).collect())
     }
 
     pub(super) fn differing_operators(&self, script: &Script, work: &Work<'_>) -> Result<Operators, OracleError> {
@@ -139,6 +167,9 @@ impl Session {
     }
 
     fn differences(&self, script: &Script, work: &Work<'_>) -> Result<Differences, OracleError> {
+        if script.tokens() > MOST_TOKENS {
+            return Ok(Differences::new());
+        }
         self.differences_in(script, script.assertions(), work)
     }
 
@@ -151,123 +182,39 @@ impl Session {
         let mut differences = Differences::new();
         let target = self.target.screening(work.interrupt).solver();
         let reference = self.references.screening(work.interrupt).first().filter(|_| self.compares_rewrites());
-        let Some(reference) = reference.filter(|_| script.tokens() <= MOST_TOKENS) else { return Ok(differences) };
+        let Some(reference) = reference else { return Ok(differences) };
         let terms = &script.terms;
         let is_application = |&term: &TermId| terms.is_closed(term) && !terms.arguments(term).is_empty();
         let asked: Vec<TermId> = terms.subterms(roots).filter(is_application).collect();
         let [ours, theirs] = [target, reference].map(|solver| self.simplified(solver, script, &asked, work));
         let mut differing = FxHashSet::default();
         for ((&term, ours), theirs) in asked.iter().zip(ours?).zip(theirs?) {
-            if terms.arguments(term).iter().any(|argument| differing.contains(argument)) {
+            let has_equal_arguments = !terms.arguments(term).iter().any(|argument| differing.contains(argument));
+            let Some((of_target, of_reference)) = ours.zip(theirs).filter(|_| has_equal_arguments) else {
                 differing.insert(term);
-            } else if let Some(operator) = operator_of(terms, term).filter(|_| words(&ours) != words(&theirs)) {
+                continue;
+            };
+            if let Some(operator) = rewrite_of(terms, term).filter(|_| words(&of_target) != words(&of_reference)) {
                 differing.insert(term);
-                differences.entry(operator).or_default().push((term, theirs));
+                differences.entry(operator).or_default().push(Difference { term, of_target, of_reference });
             }
         }
         Ok(differences)
     }
-
-    /// What a solver makes of each term; nothing if it refuses any.
-    fn simplified(
-        &self,
-        solver: &Solver,
-        script: &Script,
-        terms: &[TermId],
-        work: &Work<'_>,
-    ) -> Result<Vec<String>, OracleError> {
-        if terms.is_empty() {
-            return Ok(Vec::new());
-        }
-        let Ok(mut text) = text_for(&declarations(script), solver) else { return Ok(Vec::new()) };
-        for &term in terms {
-            let Ok(term) = print_term(&script.terms, term, solver.profile.dialect) else { return Ok(Vec::new()) };
-            let _ = writeln!(text, "(simplify {term})\n(echo \"{END}\")");
-        }
-        let (answer, run) = solver.solve(&text, &Limits::cpu(self.short_limit().as_secs_f64()), work.interrupt)?;
-        work.meter.charge(run.cpu_seconds);
-        if answer == Answer::Interrupted {
-            return Err(OracleError::Interrupted);
-        }
-        // cvc5 echoes the quotes too.
-        let output = run.stdout_text().replace(&format!("\"{END}\""), END);
-        let mut results: Vec<String> = output.split(END).map(|result| result.trim().to_owned()).collect();
-        results.pop();
-        let is_whole = results.len() == terms.len() && !results.iter().any(|result| result.contains("(error "));
-        Ok(if is_whole { results } else { Vec::new() })
-    }
 }
 
-/// The `outer` differences, or in place of one the `inner` ones of other operators in the target's result for it. A solver
-/// rewrites some operators into others, and one lost rewrite must not become a cause for each of them.
-fn deepest<'a>(
-    terms: &Terms,
-    outer: &'a Differences,
-    ours: &FxHashMap<TermId, TermId>,
-    inner: &'a Differences,
-) -> Vec<(&'static str, &'a (TermId, String))> {
-    let each = |all: &'a Differences| all.iter().flat_map(|(&name, results)| results.iter().map(move |it| (name, it)));
-    let mut deepest = Vec::new();
-    for (operator, result) in each(outer) {
-        let within: FxHashSet<TermId> = terms.subterms(ours.get(&result.0).copied().into_iter()).collect();
-        let deeper: Vec<_> = each(inner).filter(|(_, (term, _))| within.contains(term)).collect();
-        if deeper.is_empty() || deeper.iter().any(|&(name, _)| name == operator) {
-            deepest.push((operator, result));
-        } else {
-            deepest.extend(deeper);
-        }
-    }
-    deepest
-}
-
-/// The words of a term in any order: solvers order arguments by internal numbers, which differ between versions.
-fn words(term: &str) -> Vec<&str> {
-    let mut words: Vec<&str> =
-        term.split(|c: char| c.is_whitespace() || "()".contains(c)).filter(|it| !it.is_empty()).collect();
-    words.sort_unstable();
-    words
-}
-
-/// A result with the standard's names for the operators that solvers use inside. cvc5's `_total` ones give 0 for a divisor of 0.
-fn with_public_names(result: &str) -> String {
-    let public = |piece: &str| {
-        let (name, rest) = piece.split_at(piece.find(char::is_whitespace).unwrap_or(0));
-        let stem = ["_i", "_u", "_total"].iter().find_map(|ending| name.strip_suffix(ending));
-        stem.filter(|stem| !table().named(stem).is_empty())
-            .map_or_else(|| piece.to_owned(), |stem| stem.to_owned() + rest)
-    };
-    result.split('(').map(public).collect::<Vec<_>>().join("(")
-}
-
-/// The script with the results among its terms, and which replaces which; `None` if one has a symbol that is internal to the solver.
-fn with_results(
-    script: &Script,
-    results: &[(TermId, String)],
-    dialect: Dialect,
-) -> Option<(Script, FxHashMap<TermId, TermId>)> {
-    let declared = print(&declarations(script), dialect, &PrintOptions::default()).ok()?;
-    let (mut script, mut by) = (script.clone(), FxHashMap::default());
-    for (term, result) in results {
-        let (result, is_total) = (with_public_names(result), result.contains("_total "));
-        let text = format!("{declared}(assert (= {result} {result}))");
-        let read = opened(&parse(&text, "simplify", &ParseOptions { dialect: Some(dialect) }).ok()?, &[Opening::Lets])?;
-        let result = *read.terms.arguments(read.assertions().next()?).first()?;
-        let is_plain = |term| matches!(read.terms.head(term), Head::Literal(_) | Head::Operator(_) | Head::Constant(_));
-        let may_divide_by_zero = || Caveat::all_of(&read).iter().any(|it| matches!(it, Caveat::Partial(_)));
-        if read.terms.sort(result) != script.terms.sort(*term)
-            || (is_total && may_divide_by_zero())
-            || !read.terms.subterms([result].into_iter()).all(is_plain)
-        {
-            return None;
-        }
-        by.insert(*term, script.terms.import(&read.terms, result));
-    }
-    Some((script, by))
+/// Whether the target's `result` for a term has some of the `inner` differences, and none at the term's own operator.
+fn differs_elsewhere(terms: &Terms, term: TermId, result: TermId, inner: &Differences) -> bool {
+    let within: FxHashSet<TermId> = terms.subterms([result].into_iter()).collect();
+    let found = inner.iter().filter(|(_, differences)| differences.iter().any(|it| within.contains(&it.term)));
+    let operators: Vec<&str> = found.map(|(&operator, _)| operator).collect();
+    !operators.is_empty() && rewrite_of(terms, term).is_some_and(|own| !operators.contains(&own))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn a_difference_in_the_targets_result_replaces_that_of_the_operator_around_it() {
@@ -276,25 +223,9 @@ mod tests {
         let script = parse(text, "", &ParseOptions::default()).expect("a script");
         let sides = script.terms.arguments(script.assertions().next().expect("an assertion"));
         let &[nand, expanded, not, sum] = sides else { panic!("four terms") };
-        let one = |operator, term| (operator, vec![(term, String::new())]);
-        let (outer, inner) = ([one("bvnand", nand), one("bvadd", sum)].into(), [one("bvnot", not)].into());
-        let ours = [(nand, expanded), (sum, sum)].into_iter().collect();
-        let found = deepest(&script.terms, &outer, &ours, &inner).into_iter().map(|(name, it)| (name, it.0));
-        assert_eq!(found.collect::<Vec<_>>(), [("bvadd", sum), ("bvnot", not)]);
-    }
-
-    #[test]
-    fn internal_operators_are_read_by_their_public_names_where_they_mean_the_same() {
-        let text = "(declare-const a Int)(declare-const s (Seq Int))(assert (= (abs a) 1))";
-        let script = parse(text, "", &ParseOptions::default()).expect("a script");
-        let term = script.terms.arguments(script.assertions().next().expect("an assertion"))[0];
-        let read = |result: &str| {
-            let (both, by) = with_results(&script, &[(term, result.to_owned())], Dialect::SmtLib26)?;
-            print_term(&both.terms, by[&term], Dialect::SmtLib26).ok()
-        };
-        assert_eq!(read("(+ (seq.nth_i s a) (seq.nth_u\n s 0))").as_deref(), Some("(+ (seq.nth s a) (seq.nth s 0))"));
-        assert_eq!(read("(mod_total a 3)").as_deref(), Some("(mod a 3)"));
-        assert_eq!([read("(div_total a 0)"), read("(mod_total 3 a)")], [None, None]);
-        assert_eq!(with_public_names("(bvudiv_i x (f_i y))"), "(bvudiv x (f_i y))");
+        let difference = Difference { term: not, of_target: String::new(), of_reference: String::new() };
+        let inner = [("bvnot", vec![difference])].into();
+        let is_unfolded = |(term, result)| differs_elsewhere(&script.terms, term, result, &inner);
+        assert_eq!([(nand, expanded), (sum, sum), (not, expanded)].map(is_unfolded), [true, false, false]);
     }
 }

@@ -145,6 +145,7 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
         onset: best.signature().and_then(|it| it.onset.clone()).filter(|_| is_reported_as_reduced),
         function: best.location.as_ref().and_then(|location| location.function()).map(str::to_owned),
         own_function: None,
+        changed_function: cause.change().map(|it| it.function.clone()),
         fails_in_safe_mode,
         joined: links.into_iter().map(|(_, link)| cause.joined(link)).collect(),
         location: best.location.as_deref().cloned(),

@@ -6,7 +6,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use super::{Bred, Generation, REDRAWS, ScriptSource};
 use crate::fuzzing::campaign::setup::Setup;
 use crate::fuzzing::campaign::state::State;
-use crate::smt::generator::general::parts::SEEDS;
+use crate::smt::generator::general::parts::{LOGIC, SEEDS};
 use crate::smt::generator::small::Small;
 use crate::smt::operator::local::extend_leaves;
 use crate::smt::smtlib::script::Script;
@@ -111,8 +111,10 @@ pub(in crate::fuzzing::campaign) struct Probes {
 
 impl ScriptSource for Probes {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
+        let fragment = generation.setup.fragment;
         for (slot, script) in slots.zip(&generation.state.knowledge.probes) {
-            if generation.setup.fragment.admits(script).is_ok() {
+            // No fragment has a solver's own operators, but a search without a logic tests those too.
+            if fragment.logic.as_str() == LOGIC || fragment.admits(script).is_ok() {
                 generation.add(Bred::new(slot, script.clone(), "probe"));
             }
         }

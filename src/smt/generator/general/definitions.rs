@@ -19,10 +19,7 @@ struct Descent {
 
 impl Draft<'_> {
     pub(super) fn draw_rules(&mut self) {
-        if self.has(Construct::DeclaredSort) {
-            self.declarations.push("(declare-sort U 0)".to_owned());
-            self.add_own_sort("U");
-        }
+        self.declare_sort();
         for _ in 0..if self.chance(0.25) { 2 } else { 1 } {
             let Some(topic) = self.topic() else { continue };
             self.add_sort(topic);
@@ -61,6 +58,13 @@ impl Draft<'_> {
         }
         if self.has(Construct::Recursion) {
             self.define_recursion(selector);
+        }
+    }
+
+    pub(super) fn declare_sort(&mut self) {
+        if self.has(Construct::DeclaredSort) {
+            self.declarations.push("(declare-sort U 0)".to_owned());
+            self.add_own_sort("U");
         }
     }
 

@@ -98,3 +98,13 @@ fn an_argument_is_a_literal_if_a_solver_refuses_other_terms() {
 fn the_same_seed_gives_the_same_scripts() {
     assert_eq!(scripts("quantifiers", 50, &|_| true), scripts("quantifiers", 50, &|_| true));
 }
+
+#[test]
+fn the_examples_apply_every_operator_that_takes_arguments() {
+    let general = General::unasked(parts::ALL, &fragment());
+    let rng = &mut rng_for(1, 0, 0);
+    let applied: BTreeSet<&str> =
+        (0..general.examples()).flat_map(|number| general.example(number, rng).operator_counts().into_keys()).collect();
+    let operators = table().operators().filter(|op| !op.signature().parameters.is_empty()).map(Op::name);
+    assert_eq!(operators.filter(|it| !applied.contains(it)).collect::<Vec<_>>(), [""; 0]);
+}

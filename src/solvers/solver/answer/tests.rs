@@ -98,6 +98,9 @@ fn reasons_tell_unsupported_operators_and_own_limits_from_other_unknowns() {
         because("Z3str3 encountered an unsupported operator."),
         Answer::Unsupported("Z3str3 encountered an unsupported operator.".to_owned())
     );
+    assert!(because("non-linear clauses not supported").is_refusal());
+    let unsimplified = "operator rotate_left is not supported, you must simplify the goal before applying bit-blasting";
+    assert_eq!(because(unsimplified), Answer::Unknown(unsimplified.to_owned()));
     assert_eq!(because("timeout"), Answer::Timeout);
     assert_eq!(because("canceled"), Answer::Unknown("canceled".to_owned()));
     assert_eq!(because("memout"), Answer::MemoryOut);

@@ -1,0 +1,52 @@
+//! The names by which causes refer to operators. Operators that solvers handle in one place have one name.
+
+use crate::smt::smtlib::script::{Command, Script};
+use crate::smt::smtlib::term::{Head, TermId, Terms};
+
+/// The name of a range with an argument that is not a literal. Solvers handle that apart from all other regular expressions.
+pub(super) const OPEN_RANGE: &str = "re.range";
+/// The name of all other operators of regular expressions.
+pub(super) const MEMBERSHIP: &str = "str.in_re";
+
+/// The operator of a term, as a solver's search sees it.
+pub(super) fn operator_of(terms: &Terms, term: TermId) -> Option<&'static str> {
+    rewrite_of(terms, term).map(operator_of_rewrite)
+}
+
+/// The operator of a term, as a solver's rewriter sees it.
+pub(super) fn rewrite_of(terms: &Terms, term: TermId) -> Option<&'static str> {
+    let Head::Operator(operator) = terms.head(term) else { return None };
+    let is_literal = |term: TermId| matches!(terms.head(term), Head::Literal(_));
+    let is_number = |term| {
+        is_literal(term)
+            || matches!((terms.head(term), terms.arguments(term)), (Head::Operator(op), &[it]) if op.name() == "-" && is_literal(it))
+    };
+    Some(match operator.name() {
+        "str.<=" => "str.<",
+        "<=" | ">" | ">=" => "<",
+        "distinct" => "=",
+        "bvule" | "bvugt" | "bvuge" | "bvslt" | "bvsle" | "bvsgt" | "bvsge" => "bvult",
+        "*" if terms.arguments(term).iter().filter(|&&factor| !is_number(factor)).count() < 2 => "+",
+        OPEN_RANGE if terms.arguments(term).iter().all(|&it| is_literal(it)) => MEMBERSHIP,
+        name => name,
+    })
+}
+
+/// Each operator of regular expressions has its own rewrites, but one procedure decides them all.
+pub(super) fn operator_of_rewrite(name: &str) -> &str {
+    if (name.starts_with("re.") && name != OPEN_RANGE) || name == "str.to_re" { MEMBERSHIP } else { name }
+}
+
+/// Whether this is the name of a term's operator or of its rewrite.
+pub(super) fn is_named(terms: &Terms, term: TermId, name: &str) -> bool {
+    rewrite_of(terms, term).is_some_and(|own| own == name || operator_of_rewrite(own) == name)
+}
+
+pub(super) fn has_named(script: &Script, name: &str) -> bool {
+    applications(script).any(|(term, _)| is_named(&script.terms, term, name))
+}
+
+pub(super) fn applications(script: &Script) -> impl Iterator<Item = (TermId, &'static str)> {
+    let roots = script.commands.iter().flat_map(Command::terms);
+    script.terms.subterms(roots).filter_map(|term| Some((term, operator_of(&script.terms, term)?)))
+}

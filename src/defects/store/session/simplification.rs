@@ -1,0 +1,114 @@
+//! Asks a solver to `simplify` terms, and reads its results.
+
+use std::fmt::Write;
+
+use super::Session;
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::caveats::Caveat;
+use crate::defects::store::examine::Work;
+use crate::defects::store::masking::declarations;
+use crate::smt::operator::normal::{Opening, opened};
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::parser::{ParseOptions, parse};
+use crate::smt::smtlib::printer::{PrintOptions, print, print_term};
+use crate::smt::smtlib::script::Script;
+use crate::smt::smtlib::signature::table;
+use crate::smt::smtlib::term::{Head, TermId};
+use crate::solvers::evaluate::written::text_for;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::process::Limits;
+
+/// Printed behind each result.
+const END: &str = "end-of-term";
+
+impl Session {
+    /// What a solver makes of each term; `None` of one that it refuses. The list ends where the solver has stopped.
+    pub(super) fn simplified(
+        &self,
+        solver: &Solver,
+        script: &Script,
+        terms: &[TermId],
+        work: &Work<'_>,
+    ) -> Result<Vec<Option<String>>, OracleError> {
+        let Some(text) = question(solver, script, terms) else { return Ok(Vec::new()) };
+        let (answer, run) = solver.solve(&text, &Limits::cpu(self.short_limit().as_secs_f64()), work.interrupt)?;
+        work.meter.charge(run.cpu_seconds);
+        if answer == Answer::Interrupted {
+            return Err(OracleError::Interrupted);
+        }
+        // cvc5 echoes the quotes too.
+        let output = run.stdout_text().replace(&format!("\"{END}\""), END);
+        let results = output.split_inclusive(END).filter_map(|it| it.strip_suffix(END));
+        Ok(results.map(|it| (!it.contains("(error ")).then(|| it.trim().to_owned())).collect())
+    }
+}
+
+/// The commands that ask a solver to simplify these terms; `None` if there are none, or its dialect cannot spell them.
+pub(super) fn question(solver: &Solver, script: &Script, terms: &[TermId]) -> Option<String> {
+    terms.first()?;
+    let mut text = text_for(&declarations(script), solver).ok()?;
+    for &term in terms {
+        let term = print_term(&script.terms, term, solver.profile.dialect).ok()?;
+        let _ = writeln!(text, "(simplify {term})\n(echo \"{END}\")");
+    }
+    Some(text)
+}
+
+/// The words of a term in any order: solvers order arguments by internal numbers, which differ between versions.
+pub(super) fn words(term: &str) -> Vec<&str> {
+    let mut words: Vec<&str> =
+        term.split(|c: char| c.is_whitespace() || "()".contains(c)).filter(|it| !it.is_empty()).collect();
+    words.sort_unstable();
+    words
+}
+
+/// A result with the standard's names for the operators that solvers use inside. cvc5's `_total` ones give 0 for a divisor of 0.
+fn with_public_names(result: &str) -> String {
+    let public = |piece: &str| {
+        let (name, rest) = piece.split_at(piece.find(char::is_whitespace).unwrap_or(0));
+        let stem = ["_i", "_u", "_total"].iter().find_map(|ending| name.strip_suffix(ending));
+        stem.filter(|stem| !table().named(stem).is_empty())
+            .map_or_else(|| piece.to_owned(), |stem| stem.to_owned() + rest)
+    };
+    result.split('(').map(public).collect::<Vec<_>>().join("(")
+}
+
+/// Adds a solver's result for `term` to the script's terms; `None` if it has a symbol that is internal to the solver.
+pub(super) fn read_result(script: &mut Script, term: TermId, result: &str, dialect: Dialect) -> Option<TermId> {
+    let declared = print(&declarations(script), dialect, &PrintOptions::default()).ok()?;
+    let (result, is_total) = (with_public_names(result), result.contains("_total "));
+    let text = format!("{declared}(assert (= {result} {result}))");
+    let read = opened(&parse(&text, "simplify", &ParseOptions { dialect: Some(dialect) }).ok()?, &[Opening::Lets])?;
+    let result = *read.terms.arguments(read.assertions().next()?).first()?;
+    let is_plain = |term| matches!(read.terms.head(term), Head::Literal(_) | Head::Operator(_) | Head::Constant(_));
+    let may_divide_by_zero = || Caveat::all_of(&read).iter().any(|it| matches!(it, Caveat::Partial(_)));
+    if read.terms.sort(result) != script.terms.sort(term)
+        || (is_total && may_divide_by_zero())
+        || !read.terms.subterms([result].into_iter()).all(is_plain)
+    {
+        return None;
+    }
+    Some(script.terms.import(&read.terms, result))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn internal_operators_are_read_by_their_public_names_where_they_mean_the_same() {
+        let text = "(declare-const a Int)(declare-const s (Seq Int))(assert (= (abs a) 1))";
+        let script = parse(text, "", &ParseOptions::default()).expect("a script");
+        let term = script.terms.arguments(script.assertions().next().expect("an assertion"))[0];
+        let read = |result: &str| {
+            let mut both = script.clone();
+            let result = read_result(&mut both, term, result, Dialect::SmtLib26)?;
+            print_term(&both.terms, result, Dialect::SmtLib26).ok()
+        };
+        assert_eq!(read("(+ (seq.nth_i s a) (seq.nth_u\n s 0))").as_deref(), Some("(+ (seq.nth s a) (seq.nth s 0))"));
+        assert_eq!(read("(mod_total a 3)").as_deref(), Some("(mod a 3)"));
+        assert_eq!([read("(div_total a 0)"), read("(mod_total 3 a)")], [None, None]);
+        assert_eq!(with_public_names("(bvudiv_i x (f_i y))"), "(bvudiv x (f_i y))");
+    }
+}
