@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, VecDeque};
 use super::event::Event;
 use super::examine::{Examine, Work};
 use super::masking::{declarations, without_cause};
+use super::signature::is_specific;
 use super::state::Store;
 use crate::defects::oracle::OracleError;
 use crate::defects::reports::expenses::{Expense, Purpose};
@@ -167,8 +168,11 @@ impl Prober {
     }
 }
 
+/// Whether further probes of an operator would only show a cause again. Many functions rewrite an operator such as `=`, so it
+/// stays open where they can be told apart.
 fn is_settled(store: &Store, operator: &str) -> bool {
-    store.settled().any(|key| key.missing_rewrites.len() == 1 && key.lacks_rewrite(operator))
+    let mut causes = store.settled().filter(|key| key.missing_rewrites.len() == 1 && key.lacks_rewrite(operator));
+    causes.any(|key| is_specific(operator) || key.only_change().is_none())
 }
 
 /// A term of a script, and what only the reference simplifies it to.

@@ -232,7 +232,8 @@ impl Signature {
 
     /// Whether a search will likely find a better witness: it has many operators, or needs more than its missing rewrite.
     pub(super) fn is_vague(&self) -> bool {
-        !self.known_limit && !self.sufficient && (self.operators.len() > 2 || !self.missing_rewrites.is_empty())
+        let is_exact = self.known_limit || self.sufficient || self.only_change().is_some();
+        !is_exact && (self.operators.len() > 2 || !self.missing_rewrites.is_empty())
     }
 
     /// Keeps only the operators of a pattern, which is slow in fresh scripts without the others.

@@ -25,6 +25,8 @@ const AT_ONCE: Duration = Duration::from_millis(15);
 /// Against another version, a reduction may end early if its script has at most so many bytes. The last steps cost
 /// most, gain little, and often end in a script that needs several changes of the solver at once.
 const SMALL_BYTES: usize = 220;
+/// The same if its changed function is known. A smaller script then tells no more about the cause.
+const SMALL_BYTES_OF_CHANGE: usize = 1000;
 
 impl Session {
     /// The reduced form or a dismissal. After an interrupt it is a narrowed form, from which the next reduction goes on.
@@ -91,9 +93,11 @@ impl Session {
         let sufficient = narrowed.map(|it| &it.missing_rewrites);
         let pattern = entry.pattern.as_ref().map(|(_, pattern)| pattern).filter(|pattern| pattern.occurs(script));
         let may_end_early = entry.reduced.is_none() && self.compares_rewrites();
+        let has_change = entry.signature().is_some_and(|it| it.only_change().is_some());
+        let small_bytes = if has_change { SMALL_BYTES_OF_CHANGE } else { SMALL_BYTES };
         let is_small = &AtomicBool::new(false);
         let on_best = |best: &Script, _: &_, _: &_| {
-            is_small.store(may_end_early && self.setting.text(best).len() <= SMALL_BYTES, Ordering::Relaxed);
+            is_small.store(may_end_early && self.setting.text(best).len() <= small_bytes, Ordering::Relaxed);
         };
         let same_cause = SameCause {
             is_small,
