@@ -133,9 +133,8 @@ impl Entry {
             if let Some((learned, _)) = &self.pattern {
                 signature.restrict_to(&learned.text);
             }
-            // Bad luck with a seed is no function's fault, and must not hide a regression in the function that it runs.
-            if self.judged.iter().flat_map(|it| &it.comparison).any(|it| !it.significant) {
-                signature.changes.clear();
+            if let Some(comparison) = self.judged.as_ref().and_then(|it| it.comparison.as_ref()) {
+                signature.is_luck = !comparison.significant && !signature.changes.is_empty();
             }
         }
         if is_form {

@@ -150,8 +150,11 @@ impl Grouping {
     /// The most exact witnesses come first and start the causes, so that a vague one cannot join two of them.
     fn of_witnesses(entries: &[Entry]) -> Self {
         let mut witnesses: Vec<usize> = (0..entries.len()).filter(|&id| entries[id].is_witness()).collect();
-        let vagueness = |it: &Signature| (it.only_change().is_none(), it.vagueness());
-        witnesses.sort_by_key(|&id| (entries[id].signature().map(vagueness), entries[id].tokens, id));
+        witnesses.sort_by_key(|&id| {
+            let (entry, signature) = (&entries[id], entries[id].signature());
+            let runs_several = !entry.found.is_known && signature.is_some_and(|it| it.changes.len() > 1);
+            (runs_several, signature.map(Signature::vagueness), entry.tokens, id)
+        });
         let mut grouping = Grouping::default();
         for id in witnesses {
             let signature = entries[id].signature();

@@ -46,7 +46,9 @@ pub(super) fn hidden(script: &Script, operator: &str) -> Option<Script> {
     let mut fresh = |out: &mut Script, sort| fresh_variable(out, &mut taken, sort);
     let (mut by, switch) = (FxHashMap::default(), fresh(&mut out, Sort::BOOL));
     let cases = [switch, out.terms.applied("not", &[switch])?];
-    for (term, _) in applications(script).filter(|&(term, name)| name == operator && script.terms.is_closed(term)) {
+    for (term, _) in applications(script)
+        .filter(|&(term, _)| is_named(&script.terms, term, operator) && script.terms.is_closed(term))
+    {
         let mut arguments = script.terms.arguments(term).to_vec();
         for argument in arguments.iter_mut().filter(|argument| script.terms.sort(**argument) != Sort::REGLAN) {
             let variable = fresh(&mut out, script.terms.sort(*argument));

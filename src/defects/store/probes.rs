@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, VecDeque};
 use super::event::Event;
 use super::examine::{Examine, Work};
 use super::masking::{declarations, without_cause};
+use super::operators::MEMBERSHIP;
 use super::signature::is_specific;
 use super::state::Store;
 use crate::defects::oracle::OracleError;
@@ -77,12 +78,12 @@ impl Prober {
         }
         self.waiting.retain(|operator, probes| !probes.is_empty() && !is_settled(store, operator));
         let work = Work::new(&[], f64::INFINITY, interrupt);
-        self.compare(store, examiner, &mut probing, &work)?;
-        let probes = self.take(examiner, probing.rng, &work)?;
+        let compared = self.compare(store, examiner, &mut probing, &work);
+        let probes = compared.and_then(|()| self.take(examiner, probing.rng, &work));
         if work.meter.spent().solver_seconds > 0.0 {
             store.append(Event::Spent(Expense { purpose: Purpose::FirstLooks, spent: work.meter.spent() }));
         }
-        Ok(probes)
+        probes
     }
 
     /// Adds the probes of further scripts to the waiting ones, as far as the time allows.
@@ -100,7 +101,9 @@ impl Prober {
             return Ok(());
         }
         let available = (allowed - spent).min(MOST_SECONDS_AT_A_TIME);
-        let avoided = store.avoided();
+        let mut avoided = store.avoided();
+        // A script without memberships would have no regular expressions left to compare.
+        avoided.retain(|operators| !operators.contains(MEMBERSHIP));
         for asked in 0..MOST_QUESTIONS {
             let enough = match () {
                 () if self.compared < listed => (LISTED_SHARE * searched - spent).max(MOST_SECONDS_AT_A_TIME),

@@ -76,6 +76,9 @@ pub(crate) struct Signature {
     /// The changed functions that the target runs on it, or on the terms of its missing rewrites. Empty unless the builds differ in few.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) changes: BTreeSet<Change>,
+    /// Whether those are not at fault, because the reference does no better on other seeds. It must then hide no regression in them.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_luck: bool,
     /// If releases between the two are set up.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) onset: Option<Onset>,
@@ -167,7 +170,7 @@ impl Signature {
 
     /// The change that is its cause, because it runs no other.
     pub(super) fn only_change(&self) -> Option<&Change> {
-        self.changes.first().filter(|_| self.changes.len() == 1)
+        self.changes.first().filter(|_| self.changes.len() == 1 && !self.is_luck)
     }
 
     /// Whether both run changed functions, and none in common.

@@ -58,10 +58,18 @@ impl Code {
         self.functions.iter().filter(|it| !it.symbol.contains(".cold"))
     }
 
-    /// The functions whose instructions `other` has nowhere. Names are not compared, so this works on stripped files too.
+    /// The functions whose instructions `other` does not have under the same name. If it lacks that name, as a stripped file does,
+    /// any function with these instructions will do.
     pub(crate) fn changed_from(&self, other: &Code) -> Vec<&Function> {
-        let known: FxHashSet<u64> = other.functions.iter().map(|it| it.hash).collect();
-        self.main_functions().filter(|it| !known.contains(&it.hash)).collect()
+        let all: FxHashSet<u64> = other.functions.iter().map(|it| it.hash).collect();
+        let mut by_name: FxHashMap<&str, Vec<u64>> = FxHashMap::default();
+        for function in other.functions.iter().filter(|it| !it.symbol.is_empty()) {
+            by_name.entry(&function.symbol).or_default().push(function.hash);
+        }
+        let is_known = |it: &Function| {
+            by_name.get(it.symbol.as_str()).map_or_else(|| all.contains(&it.hash), |hashes| hashes.contains(&it.hash))
+        };
+        self.main_functions().filter(|it| !is_known(it)).collect()
     }
 
     pub(crate) fn read(bytes: &[u8]) -> anyhow::Result<Self> {
@@ -177,6 +185,16 @@ mod tests {
         let is_instruction = vec![false; bytes.len()];
         let mut text = Text { bytes, address, absolute: 0x40_0000..0x50_0000, is_instruction, blocks: Vec::new() };
         (text.disassemble(&(address..address + bytes.len() as u64)), text.into_blocks())
+    }
+
+    #[test]
+    fn a_function_that_now_equals_another_one_is_changed_and_a_renamed_one_is_not() {
+        let code = |functions: [(&str, u64); 2]| {
+            let function = |(name, hash): (&str, u64)| Function { addresses: 0..1, hash, symbol: name.into() };
+            Code { blocks: Vec::new(), functions: functions.map(function).into() }
+        };
+        let (old, new) = (code([("f", 1), ("g", 2)]), code([("f", 2), ("renamed", 2)]));
+        assert_eq!(new.changed_from(&old).iter().map(|it| &it.symbol).collect::<Vec<_>>(), ["f"]);
     }
 
     #[test]

@@ -182,6 +182,7 @@ impl Session {
             sufficient,
             regression,
             across_releases: self.has_releases(),
+            is_luck: false,
             onset: None,
             theory,
             gives_up: work.symptom == Symptom::GivesUp,

@@ -26,6 +26,7 @@ fn scripts_that_share_no_changed_function_have_different_causes() {
     assert_eq!(grouped(&[(AT, &[("f", 1)]), (BOTH, &[("g", 2)])]), [[0], [1]]);
     assert_eq!(grouped(&[(AT, &[("f", 1)]), (BOTH, &[("f", 2)])]), [[0, 1]]);
     assert_eq!(grouped(&[(AT, &[("f", 1)]), (BOTH, &[])]), [[0, 1]]);
+    assert_eq!(grouped(&[(AT, &[]), (BOTH, &[("f", 1)])]), [[0, 1]]);
 }
 
 #[test]
