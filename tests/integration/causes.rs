@@ -147,6 +147,8 @@ fn a_build_that_gives_up_on_two_operators_because_of_one_function_has_one_defect
         ["gives-up", "bv_rewriter::mk_bv_rotate_left"]
     );
     assert_eq!(both[0]["severity"]["members"], 2);
+    has(&folder.read("both/clusters/001/report.md"), &["reason for `unknown` is `operator rotate_"]);
+    has(&folder.read("both/clusters/001/issue.md"), &["you must simplify", "has the same version number, and fails"]);
     triage("a.smt2 --out left");
     assert_eq!(triage("b.smt2 --known left --out right").as_array().map(Vec::len), Some(0));
 }

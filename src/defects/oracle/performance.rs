@@ -92,6 +92,13 @@ impl Confirmed {
         (self.profile.seeds == 0 && target().all(|row| is_of_memory(row, reference))).then_some(least as f64 / 1e9)
     }
 
+    /// Why the target gives up, in its own words.
+    pub(crate) fn reason_unknown(&self) -> Option<&str> {
+        let mut target =
+            self.runs.iter().filter(|row| matches!(row.step, Step::Confirm(_))).map(|row| &row.timed.answer);
+        target.find(|it| matches!(it, Answer::Unknown(_))).map(Answer::detail).filter(|it| !it.is_empty())
+    }
+
     /// `no-answer`, `slower`, `memory` or `gives-up`.
     pub(crate) fn kind(&self) -> &'static str {
         match (self.failing, self.answered_after()) {

@@ -12,7 +12,7 @@ use crate::defects::oracle::verification::Verification;
 use crate::smt::smtlib::expression::expression_length;
 use crate::smt::smtlib::script::Command;
 use crate::smt::smtlib::symbol::Symbol;
-use crate::support::markdown::{cell, fenced, plain};
+use crate::support::markdown::{cell, code, fenced, plain};
 
 /// Whether the target is stuck in the last command of `instance`, and that is no query. It may well answer the queries.
 pub(super) fn is_stuck_after_queries(confirmed: &Confirmed, instance: &str) -> bool {
@@ -93,7 +93,7 @@ impl Sections<'_> {
         }
         writeln!(
             out,
-            "\nSave the instance under the file name at the end of the command. Times and limits are CPU time;"
+            "\nSave the instance in an empty folder, under the file name in the command. Times and limits are CPU time;"
         )?;
         writeln!(out, "`ulimit -t SECONDS` sets such a limit. Measured on {}.\n", self.inputs.machine)
     }
@@ -112,7 +112,10 @@ impl Sections<'_> {
             let (step, solver, limit) = (row.step, cell(&row.solver), row.limit_seconds);
             writeln!(out, "| {step} | {solver} | {seed} | {limit} s | {answer} | {time} | {memory} |")?;
         }
-        writeln!(out, "\nNeither solver reports an error or an unsupported operator.\n")
+        match self.confirmed.reason_unknown() {
+            Some(reason) => writeln!(out, "\nThe target's reason for `unknown` is {}.\n", code(reason)),
+            None => writeln!(out, "\nNeither solver reports an error or an unsupported operator.\n"),
+        }
     }
 
     fn write_verification(&self, out: &mut String) -> std::fmt::Result {

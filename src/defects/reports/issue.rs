@@ -73,6 +73,8 @@ impl Issue<'_> {
                     format!("needs {time:.1} s of CPU time or more"),
                 Failing::Slow =>
                     format!("gives no answer within {} s of CPU time", settings.confirm_limit.as_secs_f64()),
+                Failing::GivesUp if let Some(reason) = self.confirmed.reason_unknown() =>
+                    format!("gives up (`unknown`, with the reason {})", code(reason)),
                 Failing::GivesUp => "gives up (`unknown`)".to_owned(),
             },
             settings.runs,

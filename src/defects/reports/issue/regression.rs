@@ -99,9 +99,12 @@ impl fmt::Display for History {
             self.older[last_good..].iter().find(|(_, verdict, _)| matches!(verdict, Verdict::Slow | Verdict::GivesUp));
         let bad = bad.map_or(self.target.as_str(), |(version, ..)| version.as_str());
         let seconds = seconds.map(|seconds| format!(" ({seconds:.2} s)")).unwrap_or_default();
-        write!(
-            f,
-            "{verdict}. Last working version: {good}{seconds}; {bad} is the next version tried that fails.{counts}"
-        )
+        let has_same_number = self.newest.as_ref() == Some(good);
+        let fails = if has_same_number {
+            "has the same version number, and fails"
+        } else {
+            "is the next version tried that fails"
+        };
+        write!(f, "{verdict}. Last working version: {good}{seconds}; {bad} {fails}.{counts}")
     }
 }

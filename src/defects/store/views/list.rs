@@ -137,7 +137,8 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
         needs: key.needs,
         caveats: Caveat::all_of(best.reported()).iter().map(Caveat::to_string).collect(),
         missing_rewrite: !key.missing_rewrites.is_empty(),
-        sufficient: best.is_sufficient(),
+        // That test is about time, so it says nothing of a target that gives up.
+        sufficient: best.is_sufficient() && best.signature().is_some_and(|it| !it.gives_up),
         known_limit: key.known_limit,
         theory: key.theory,
         cures,
