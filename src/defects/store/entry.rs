@@ -133,8 +133,8 @@ impl Entry {
             if let Some((learned, _)) = &self.pattern {
                 signature.restrict_to(&learned.text);
             }
-            if let Some(comparison) = self.judged.as_ref().and_then(|it| it.comparison.as_ref()) {
-                signature.is_luck = !comparison.significant && !signature.changes.is_empty();
+            if let Some(judged) = &self.judged {
+                signature.is_luck = judged.is_luck() && !signature.changes.is_empty();
             }
         }
         if is_form {

@@ -225,6 +225,11 @@ impl Judgement {
         if let Some(Verdict::NotConfirmed(refusal)) = &self.verdict { Some(refusal) } else { None }
     }
 
+    /// Whether the reference does no better on other seeds or names.
+    pub(super) fn is_luck(&self) -> bool {
+        self.comparison.as_ref().is_some_and(|it| !it.significant)
+    }
+
     /// Whether it is no defect. An unverified answer leaves that open, and so does a run that was starved or killed.
     pub(crate) fn refutes(&self) -> bool {
         self.refusal().is_some_and(|refusal| {

@@ -181,13 +181,15 @@ impl<'a> Work<'a> {
         Ok(())
     }
 
-    /// A reduction can end just above its limit, or at an answer that nobody verifies.
+    /// A reduction can end just above its limit, at an answer that nobody verifies, or where the reference is quick only by luck.
     /// Then a wider copy is tried, and then the script before the reduction. The whole candidate may be slow for another cause.
     fn confirm(&mut self, entry: &Entry, examiner: &dyn Examine) -> Result<Judgement, OracleError> {
         let widened = entry.reduced.as_ref().and_then(|reduced| reduced.widened.as_ref());
         let script = widened.map_or(entry.script(), |widened| &widened.0);
         let first = self.judge(script, false, entry, examiner)?;
-        if first.refusal().is_none_or(|refusal| !refusal.contradictions.is_empty()) {
+        // A missing rewrite does not depend on the seed, so the script before the reduction is worth its runs.
+        let is_weakened = first.is_luck() && entry.signature().is_some_and(|it| !it.missing_rewrites.is_empty());
+        if !is_weakened && first.refusal().is_none_or(|refusal| !refusal.contradictions.is_empty()) {
             return Ok(first);
         }
         let before = entry.narrowed.as_ref().map_or(&entry.found.script.0, |form| &form.script.0);
@@ -195,7 +197,7 @@ impl<'a> Work<'a> {
         let wider = if is_answered(&first) { examiner.widened(script, self)? } else { None };
         for other in wider.iter().chain(before) {
             let judged = self.judge(other, false, entry, examiner)?;
-            if judged.evidence().is_some() {
+            if judged.evidence().is_some() && !(is_weakened && judged.is_luck()) {
                 return Ok(judged);
             }
         }
