@@ -106,8 +106,8 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
         Ok(Vec::new())
     }
 
-    /// Whether the target needs no search worth the name for a script.
-    fn answers_at_once(&self, _script: &Script, _work: &Work<'_>) -> Result<bool, OracleError> {
+    /// Whether the target answers a script in a short run.
+    fn answers_soon(&self, _script: &Script, _work: &Work<'_>) -> Result<bool, OracleError> {
         Ok(false)
     }
 

@@ -3,7 +3,6 @@
 
 mod contexts;
 
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 
 use super::event::Event;
@@ -141,14 +140,13 @@ impl Prober {
         all
     }
 
-    /// Takes the smallest probes that the target does not answer at once, from each operator in turn. A solver makes up for most
+    /// Takes random probes that the target does not answer soon, from each operator in turn. A solver makes up for most
     /// of the rewrites that it lacks.
     fn take(&mut self, examiner: &dyn Examine, rng: &mut FuzzRng, work: &Work<'_>) -> Result<Vec<Script>, OracleError> {
         let mut queues: Vec<(&mut Vec<Script>, usize)> = self.waiting.values_mut().map(|it| (it, 0)).collect();
         for (queue, _) in &mut queues {
             choose_front(rng, queue, MOST_WAITING);
             queue.truncate(MOST_WAITING);
-            queue.sort_by_cached_key(|probe| Reverse(probe.tokens()));
         }
         choose_front(rng, &mut queues, usize::MAX);
         let (mut turns, mut probes) = (VecDeque::from(queues), Vec::new());
@@ -158,7 +156,7 @@ impl Prober {
             && let Some((queue, mut taken)) = turns.pop_front()
         {
             let Some(probe) = queue.pop() else { continue };
-            if !examiner.answers_at_once(&probe, work)? {
+            if !examiner.answers_soon(&probe, work)? {
                 probes.push(probe);
                 taken += 1;
             }
@@ -204,7 +202,8 @@ impl Rewrite {
             let root = probe.terms.applied("distinct", &[one, other])?;
             probe.commands.extend([Command::Assert(root), Command::CheckSat]);
             tidy(&mut probe);
-            Some(probe.compacted())
+            // A larger one could not be compared again, so its cause would stay unknown.
+            (probe.tokens() <= MOST_TOKENS).then(|| probe.compacted())
         };
         pairs.into_iter().filter(|(one, other)| one != other).filter_map(probe).collect()
     }

@@ -321,9 +321,9 @@ impl Examine for Session {
         self.lost_rewrites(script, is_wanted, work)
     }
 
-    fn answers_at_once(&self, script: &Script, work: &Work<'_>) -> Result<bool, OracleError> {
+    fn answers_soon(&self, script: &Script, work: &Work<'_>) -> Result<bool, OracleError> {
         let cores = self.cores(work, &|| false);
-        Ok(cores.slow().screen_target(script, None, SHORTEST_QUICK, work.interrupt)?.answer.is_solved())
+        Ok(cores.slow().screen_target(script, None, self.short_limit(), work.interrupt)?.answer.is_solved())
     }
 
     fn locates(&self) -> bool {

@@ -68,9 +68,9 @@ impl Shape {
     }
 }
 
-/// The sort of the variables around an application. Strings and wide bit-vectors are costly around a term of any sort. A logic
+/// The sorts of the variables around an application. Strings and wide bit-vectors are costly around a term of any sort. A logic
 /// that has neither leaves only the term's own theory.
-fn sort_around(script: &Script, term: TermId) -> Sort {
+fn sorts_around(script: &Script, term: TermId) -> Vec<Sort> {
     let terms = &script.terms;
     let own = match terms.arguments(term).first().map(|&it| terms.sort(it)) {
         Some(Sort::STRING | Sort::REGLAN) => Sort::STRING,
@@ -78,12 +78,18 @@ fn sort_around(script: &Script, term: TermId) -> Sort {
         _ => terms.sort(term),
     };
     let may_widen = script.logic().is_none_or(|logic| logic.as_str() == "ALL" || logic.as_str().contains("BV"));
-    if !is_costly(own) && may_widen { Sort::bit_vec(WIDTH) } else { own }
+    match own {
+        // Only a string can be tested against a regular expression.
+        _ if !may_widen || terms.sort(term) == Sort::REGLAN => vec![own],
+        Sort::STRING => vec![own, Sort::bit_vec(WIDTH)],
+        _ if is_costly(own) => vec![own],
+        _ => vec![Sort::bit_vec(WIDTH)],
+    }
 }
 
 /// Whether the contexts of an application are costly whatever it is.
 pub(super) fn are_costly(script: &Script, term: TermId) -> bool {
-    is_costly(sort_around(script, term))
+    sorts_around(script, term).into_iter().any(is_costly)
 }
 
 fn is_costly(sort: Sort) -> bool {
@@ -92,7 +98,11 @@ fn is_costly(sort: Sort) -> bool {
 
 /// An application and its other form in each context. The script gets the variables.
 pub(super) fn around(script: &mut Script, term: TermId, other: TermId) -> Vec<(TermId, TermId)> {
-    let (sort, own, mut taken) = (sort_around(script, term), script.terms.sort(term), taken_names(script));
+    sorts_around(script, term).into_iter().flat_map(|sort| of_sort(script, sort, term, other)).collect()
+}
+
+fn of_sort(script: &mut Script, sort: Sort, term: TermId, other: TermId) -> Vec<(TermId, TermId)> {
+    let (own, mut taken) = (script.terms.sort(term), taken_names(script));
     let variables = Variables {
         around: std::array::from_fn(|_| fresh_variable(script, &mut taken, sort)),
         peer: fresh_variable(script, &mut taken, own),

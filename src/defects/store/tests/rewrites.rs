@@ -33,7 +33,9 @@ fn a_probe_makes_a_string_of_a_term_of_any_other_sort() {
         let script = script(equation);
         let sides = script.terms.arguments(script.assertions().next().expect("one"));
         let probes = probes_of(&script, sides[0], sides[1]);
-        assert!(probes.len() == 3 && probes.iter().all(|it| setting.text(it).contains(expected)), "{equation}");
+        let (of_strings, of_bits) = probes.split_at(3);
+        assert!(of_strings.iter().all(|it| setting.text(it).contains(expected)), "{equation}");
+        assert_eq!(of_bits.len(), if equation.contains("re.") { 0 } else { 2 }, "{equation}");
     }
 }
 
