@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use crate::defects::oracle::candidate::is_quick;
 use crate::defects::oracle::performance::ConfirmSettings;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::store::{Examine, Session, Solvers};
@@ -9,12 +10,14 @@ use crate::fuzzing::blocks;
 use crate::fuzzing::campaign::{Examiner, Source};
 use crate::fuzzing::config::{RunConfig, Screening};
 use crate::fuzzing::screen::{Account, Ladder, Rungs};
+use crate::fuzzing::search::Variant;
 use crate::fuzzing::search::reach::CodeMap;
 use crate::fuzzing::vocabulary::Answers;
 use crate::smt::generator::general::{General, parts};
 use crate::smt::generator::{Generator, Swarm, logic_of};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::{Individual, Observation, Screened};
+use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::evaluate::{Evaluate, EvaluateError, Evaluator, Fusion, Instrumented, Observe};
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::{Breakpoints, Interrupt};
@@ -38,6 +41,8 @@ pub(crate) struct Bench {
     has_added_objectives: bool,
     /// Whether the search has a use for the reference's work.
     follows_work: bool,
+    /// Whether only candidates have a trace, which is cut down to its names.
+    traces_names: bool,
 }
 
 impl Bench {
@@ -51,9 +56,11 @@ impl Bench {
         // A run of format 1 has not recorded whether its target writes traces.
         let fused = instrumented.as_ref().filter(|_| config.observe_runs == Fusion::Fused);
         let is_traced = !fused.map_or(&solvers.target, |it| &it.solver).profile.trace.is_empty();
+        let traces_names = config.variant == Variant::Niches && !solvers.target.profile.trace.is_empty();
         let observe = Observe {
             instrumented,
-            trace: (config.crowds_by_traces() && is_traced).then_some(config.trace_lines),
+            trace: (config.crowds_by_traces() && is_traced && config.variant != Variant::Niches)
+                .then_some(config.trace_lines),
             fusion: config.observe_runs,
             limit: config.observe_limit,
             soft_limit: config.observe_soft_limit.filter(|&limit| limit > 0),
@@ -77,6 +84,7 @@ impl Bench {
             breakpoints: None,
             has_added_objectives: !config.added.objectives.is_empty(),
             follows_work: false,
+            traces_names,
         })
     }
 
@@ -194,6 +202,26 @@ impl Bench {
         code
     }
 
+    /// Runs the solvers on a script, by the ladder if there is one.
+    fn run(&self, individual: &Individual, is_known: bool, interrupt: &Interrupt) -> Result<Screened, EvaluateError> {
+        let Some(screening) = self.screening else { return self.evaluator.screen(individual, is_known, interrupt) };
+        let (target, references) =
+            (self.session.target.screening(interrupt).solver(), self.session.references.screening(interrupt));
+        let reads_counters = screening.compares_work && (self.breakpoints.is_none() || self.has_added_objectives);
+        Ladder {
+            target,
+            references,
+            rungs: screening.ladder,
+            has_versions: screening.unknown_counts,
+            compares_work: reads_counters || self.follows_work,
+            reads_counters,
+            account: &self.account,
+            breakpoints: self.breakpoints.as_ref(),
+            observe: &self.evaluator.observe,
+        }
+        .climb(individual, is_known, interrupt)
+    }
+
     /// These solvers as the source of a campaign's evaluations.
     pub(crate) fn source(&self, config: &RunConfig) -> Source<'_> {
         let examiner = Examiner { solvers: &self.session, learns: config.learn, confirms: config.confirm.enabled };
@@ -212,22 +240,16 @@ impl Evaluate for Bench {
         is_known: bool,
         interrupt: &Interrupt,
     ) -> Result<Screened, EvaluateError> {
-        let Some(screening) = self.screening else { return self.evaluator.screen(individual, is_known, interrupt) };
-        let (target, references) =
-            (self.session.target.screening(interrupt).solver(), self.session.references.screening(interrupt));
-        let reads_counters = screening.compares_work && (self.breakpoints.is_none() || self.has_added_objectives);
-        Ladder {
-            target,
-            references,
-            rungs: screening.ladder,
-            has_versions: screening.unknown_counts,
-            compares_work: reads_counters || self.follows_work,
-            reads_counters,
-            account: &self.account,
-            breakpoints: self.breakpoints.as_ref(),
-            observe: &self.evaluator.observe,
+        let mut screened = self.run(individual, is_known, interrupt)?;
+        let observation = &mut screened.observation;
+        let slow_after = self.screening.map_or(self.limit(), |it| it.ladder.first);
+        let is_slow = ran_out(&observation.target, slow_after) && is_quick(&observation.reference, self.limit());
+        if self.traces_names && is_slow && !is_known {
+            let names = self.evaluator.observe.names(&individual.script, &self.evaluator.target, interrupt)?;
+            observation.trace = names.trace;
+            observation.solver_seconds += names.cpu_seconds;
         }
-        .climb(individual, is_known, interrupt)
+        Ok(screened)
     }
 
     fn limit(&self) -> Duration {

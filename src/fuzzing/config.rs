@@ -215,6 +215,10 @@ impl RunConfig {
             self.ladder || generator::logic_of(generator).is_some(),
             "--generator {generator} needs the variant corpus, diverse or work, without --no-ladder"
         );
+        ensure!(
+            !(self.has_papers_generator() && variant.is_ours()),
+            "--generator paper is for the paper's searches: choose a --variant such as paper, stringfuzz or random"
+        );
         ensure!(generator != parts::SEEDS || self.seeds.is_some(), "--generator seeds needs --seeds");
         ensure!(
             self.added.objectives.is_empty() || variant.breeds_by_objectives(),
@@ -225,6 +229,11 @@ impl RunConfig {
             "the variant {variant} is StringFuzz's own search, and takes no further generators or mutators: use another"
         );
         Ok(())
+    }
+
+    /// Whether it has the paper's operators. The `StringFuzz` variants are then `stringbreak` as it was published.
+    pub(crate) fn has_papers_generator(&self) -> bool {
+        self.generator == generator::PAPER
     }
 
     /// Whether survivors are crowded by their traces. If the target writes none, all would be equally crowded, and the older

@@ -44,6 +44,7 @@ mod lost_stderr;
 mod nightly;
 mod operator_properties;
 mod overnight_real;
+mod papers_terms;
 mod planted_experiment;
 mod reduce_real;
 mod releases;

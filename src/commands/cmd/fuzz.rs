@@ -92,8 +92,8 @@ pub(crate) struct Arguments {
     /// coverage; else corpus]
     #[arg(long, value_name = "VARIANT", help_heading = SEARCH)]
     pub(crate) variant: Option<Variant>,
-    /// The theory of fresh scripts. all shares the budget among all theories; seeds only mutates --seeds
-    /// [default: strings]
+    /// The theory of fresh scripts. all shares the budget among all theories; seeds only mutates --seeds;
+    /// paper has only the paper's string operators [default: strings]
     #[arg(long, value_name = "NAME", value_parser = clap::builder::PossibleValuesParser::new(generator::general::parts::generator_names()), help_heading = SEARCH)]
     pub(crate) generator: Option<String>,
     /// Start with this script, or with those below this folder; - is standard input

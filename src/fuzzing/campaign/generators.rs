@@ -19,7 +19,8 @@ pub(crate) struct Generators {
 
 impl Generators {
     pub(crate) fn of(config: &RunConfig, fragment: &Fragment, general: General) -> Self {
-        let is_stringbreak = config.variant.is_stringfuzz() && is_about_strings(fragment);
+        let is_stringbreak =
+            config.has_papers_generator() || (config.variant.is_stringfuzz() && is_about_strings(fragment));
         let has_swarm = logic_of(&config.generator).is_some();
         Generators {
             grammar: if is_stringbreak { Box::new(Stringbreak::new(fragment)) } else { grammar(fragment) },
@@ -39,9 +40,11 @@ impl Generators {
     }
 }
 
-/// What both solvers of a run accept.
+/// What both solvers of a run accept, and its generator allows.
 pub(crate) fn fragment_of(config: &RunConfig) -> anyhow::Result<Fragment> {
     let resolved = config.resolved.as_ref().context("the configuration does not say what the solvers accept")?;
     let rejected = resolved.rejected.iter().map(String::as_str);
-    Ok(Fragment::for_pair(rejected, &[resolved.target_dialect, resolved.reference_dialect], &resolved.logic)?)
+    let accepted =
+        Fragment::for_pair(rejected, &[resolved.target_dialect, resolved.reference_dialect], &resolved.logic)?;
+    Ok(if config.has_papers_generator() { accepted.restricted_to(&Stringbreak::operators()) } else { accepted })
 }

@@ -2,7 +2,7 @@
 
 use crate::fuzzing::config::{Mutators, RunConfig};
 use crate::smt::operator::mutation::{MUTATORS, Mutator};
-use crate::smt::operator::stringfuzz::{STRINGBREAK, WITH_TRANSFORMERS};
+use crate::smt::operator::stringfuzz::{ADD_AND_POP, STRINGBREAK, WITH_TRANSFORMERS};
 use crate::smt::operator::type_aware::{TypeAware, Way};
 
 const TYPEFUZZ: [&dyn Mutator; 1] = [&TypeAware::new(Way::Typefuzz)];
@@ -17,6 +17,7 @@ pub(super) fn of(config: &RunConfig) -> &'static [&'static dyn Mutator] {
         Mutators::Opfuzz => &OPFUZZ,
         Mutators::Fuzzchick => &FUZZCHICK,
         Mutators::Mixed => &MIXED,
+        Mutators::Variant if config.variant.is_stringfuzz() && config.has_papers_generator() => &ADD_AND_POP,
         Mutators::Variant if config.variant.is_stringfuzz() => &STRINGBREAK,
         Mutators::Variant if config.variant.is_ours() => &WITH_TRANSFORMERS,
         Mutators::Variant => &MUTATORS,

@@ -56,7 +56,7 @@ impl Known {
 
     /// What the feedbacks see of it. One whose slowness is known counts as if it had been given up after a glance.
     pub(crate) fn measured(&self, coverage_score: f64, config: &RunConfig, is_known: bool) -> Measured {
-        let (limit, is_saturated) = (config.limit, config.variant.is_ours() && self.is_slow(config));
+        let (limit, is_saturated) = (config.limit, config.variant.ties_timeouts() && self.is_slow(config));
         let t_score = if is_saturated { runtime::saturated_t_score(limit) } else { self.evaluated.t_score };
         let most = if is_known { limit.as_secs_f64() * GLANCE } else { f64::INFINITY };
         Measured {

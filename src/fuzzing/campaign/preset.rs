@@ -1,7 +1,7 @@
 //! The variants of the search. Each is a preset of script sources, feedbacks and a scheduler.
 
 use super::feedback::{COVERAGE, Feedback, RUNTIME_DIFFERENCE, SIMPLICITY, TARGET_TIME, WORK_DIFFERENCE};
-use super::scheduler::{Crowded, Elites, Lineages, Nsga2, Scheduler, Slowest};
+use super::scheduler::{Crowded, Elites, Lineages, Niches, Nsga2, Scheduler, Slowest};
 use super::setup::Setup;
 use super::sources::{
     Children, Extended, Fresh, Immigrants, Offspring, Probes, ScriptSource, Seeds, Smallest, Stringbreak, Theories,
@@ -84,6 +84,7 @@ fn of_variant<'a>(config: &RunConfig) -> Preset<'a> {
         Variant::StringFuzz => stringfuzz(size, TARGET_TIME),
         Variant::StringFuzzRuntimeDifference => stringfuzz(size, RUNTIME_DIFFERENCE),
         Variant::Random => Preset { sources: vec![(&Fresh, size)], ..paper(config) },
+        Variant::Niches => Preset { sources: children_and_fresh(size, 0.5), scheduler: &Niches, ..paper(config) },
         Variant::Swarm => Preset { sources: children_and_fresh(size, 0.25), ..paper(config) },
         Variant::Diverse => diverse(config),
         Variant::Corpus => Preset {

@@ -1,8 +1,10 @@
 //! Schedulers: who survives a generation, and who has offspring in the next.
 
 mod lineages;
+mod niches;
 
 pub(super) use lineages::Lineages;
+pub(super) use niches::Niches;
 use rustc_hash::FxHashMap;
 
 use super::cell::Cell;
@@ -109,8 +111,11 @@ impl Scheduler for Slowest {
         let (config, times) = (setup.config, points.iter().map(|it| it[0]).collect::<Vec<_>>());
         let world: Vec<(usize, f64)> =
             times.iter().copied().enumerate().filter(|&(it, _)| contenders[it].breeds).collect();
-        let survivors =
-            single_objective::survivors(&world, &mut rng_for(config.seed, state.next_generation(), SURVIVAL_SLOT));
+        let survivors = if config.has_papers_generator() {
+            single_objective::first_survivors(world)
+        } else {
+            single_objective::survivors(&world, &mut rng_for(config.seed, state.next_generation(), SURVIVAL_SLOT))
+        };
         for (index, contender) in contenders.iter_mut().enumerate() {
             contender.breeds = survivors.contains(&index);
         }

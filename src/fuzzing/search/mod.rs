@@ -10,6 +10,7 @@ pub mod hypervolume;
 pub mod nsga2;
 mod objectives;
 pub(crate) mod reach;
+pub(crate) mod niches;
 pub mod single_objective;
 mod variant;
 

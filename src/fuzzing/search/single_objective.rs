@@ -1,9 +1,8 @@
 //! The genetic search of `StringFuzz`'s `stringbreak`, the paper's baseline: mutation only, the slowest survive.
 //!
 //! `stringbreak` begins with one script and keeps a *world* of constant size: three survivors, and mutated copies of them.
-//! The slowest three of a world survive; it has no crossover. It times scripts by the clock, so that no two are equally slow.
-//! Times that are cut at a limit often are, so that chance decides among them: if the older survived, a world of three
-//! timeouts would never change again.
+//! The slowest three of a world survive; it has no crossover. It scores every timeout as the limit and prefers the older script,
+//! so a world of three timeouts never changes again. Unless a run has the paper's generator, chance decides among them here.
 
 use rand::seq::SliceRandom;
 use rand::{Rng, RngExt};
@@ -38,6 +37,11 @@ pub fn uniform_parents(size: usize, count: usize, rng: &mut impl Rng) -> Vec<usi
 pub fn survivors(world: &[(usize, f64)], rng: &mut impl Rng) -> Vec<usize> {
     let mut order = world.to_vec();
     order.shuffle(rng);
+    first_survivors(order)
+}
+
+/// The same, but the earlier of two equally slow ones survives.
+pub(crate) fn first_survivors(mut order: Vec<(usize, f64)>) -> Vec<usize> {
     order.sort_by(|(_, one), (_, other)| other.total_cmp(one));
     let mut survivors: Vec<usize> = order.into_iter().take(SURVIVORS).map(|(index, _)| index).collect();
     survivors.sort_unstable();
@@ -69,6 +73,7 @@ mod tests {
         assert_eq!(survivors(&[(0, 0.1), (4, 5.0), (5, 0.3), (7, 4.0), (9, 0.2)], &mut rng), [4, 5, 7]);
         assert_eq!(survivors(&[(3, 0.1)], &mut rng), [3]);
         let equal: Vec<(usize, f64)> = (0..10).map(|index| (index, 5.0)).collect();
+        assert_eq!(first_survivors(equal.clone()), [0, 1, 2]);
         let mut seen = [false; 10];
         for _ in 0..100 {
             for index in survivors(&equal, &mut rng) {

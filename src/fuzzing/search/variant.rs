@@ -25,6 +25,8 @@ pub(crate) enum Variant {
     StringFuzzRuntimeDifference,
     /// The paper's survival among fresh scripts.
     Random,
+    /// The paper's search with fresh scripts, and with equal room for each kind of timeout.
+    Niches,
     /// The paper's search on a swarm of generators, with coverage by rarity.
     Swarm,
     /// Mostly fresh scripts. The best script of each set of operators survives.
@@ -45,7 +47,7 @@ pub(crate) enum Variant {
 }
 
 /// The names on the command line and in records.
-const NAMES: [(Variant, &str); 20] = [
+const NAMES: [(Variant, &str); 21] = [
     // Records keep the name from when this was the default.
     (Variant::Paper, "default"),
     (Variant::OnlyTime, "only-time"),
@@ -67,6 +69,7 @@ const NAMES: [(Variant, &str); 20] = [
     (Variant::WorkNoProbes, "work-no-probes"),
     (Variant::Fresh, "fresh"),
     (Variant::Smallest, "smallest"),
+    (Variant::Niches, "niches"),
 ];
 
 impl Variant {
@@ -115,11 +118,15 @@ impl Variant {
         self.needs_ladder() || self == Variant::Diverse
     }
 
-    /// Whether it is neither the paper's nor the paper's control. Its fresh scripts then come from a swarm, and StringFuzz's
-    /// transformers are among its mutations. All its timeouts beside a quick reference are equal, because the reference's
-    /// milliseconds vary from run to run.
+    /// Whether its scripts are not the paper's. The fresh ones then come from a swarm, and StringFuzz's transformers are among its
+    /// mutations.
     pub(crate) fn is_ours(self) -> bool {
         self.screens() || self == Variant::Swarm
+    }
+
+    /// Whether all timeouts beside a quick reference are equal. The reference's milliseconds vary from run to run.
+    pub(crate) fn ties_timeouts(self) -> bool {
+        self.is_ours() || self == Variant::Niches
     }
 
     /// Whether objectives decide which scripts have offspring.
@@ -142,7 +149,7 @@ impl Variant {
         self == Variant::Swarm
     }
 
-    /// Whether it crowds by Eq. 4.
+    /// Whether the similarity of traces decides who survives.
     pub(crate) fn uses_traces(self) -> bool {
         !(self.screens() || self.is_stringfuzz() || self == Variant::DefaultCrowding)
     }

@@ -73,6 +73,8 @@ pub trait Grammar: Generator {
 
 /// The name of the generator of scripts about strings, which a search has unless it is told another one.
 pub const STRINGS: &str = "strings";
+/// The name of `StringFuzz`'s generator. A search with it keeps to the operators that the paper had, in its mutations too.
+pub(crate) const PAPER: &str = "paper";
 
 /// The names of all generators that a search can begin with.
 pub fn names() -> impl Iterator<Item = &'static str> {
@@ -81,7 +83,7 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 
 /// The logic of a generator's scripts: `QF_S` of those about strings.
 pub fn logic_of(name: &str) -> Option<&'static str> {
-    if name == STRINGS { Some("QF_S") } else { Preset::named(name).map(|preset| preset.logic) }
+    if [STRINGS, PAPER].contains(&name) { Some("QF_S") } else { Preset::named(name).map(|preset| preset.logic) }
 }
 
 /// Whether the scripts of a fragment are about strings, as far as generators go.

@@ -79,6 +79,9 @@ pub const WITH_TRANSFORMERS: [&dyn Mutator; 13] = {
 /// as it is, and only `add` and `pop` do anything; here they are the transformers of these names.
 pub const STRINGBREAK: [&dyn Mutator; 4] = [&Fuzz { re_range: false }, &Graft { str_to_re: false }, &Add, &Pop];
 
+/// The two of those that do anything in the published `stringbreak`.
+pub(crate) const ADD_AND_POP: [&dyn Mutator; 2] = [&Add, &Pop];
+
 /// The names of the transformers, in the order of [`transformers`].
 pub const NAMES: [&str; 7] = ["fuzz", "graft", "multiply", "reverse", "rotate", "translate", "unprintable"];
 

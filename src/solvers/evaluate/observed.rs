@@ -27,6 +27,8 @@ use crate::solvers::trace::{LineTexts, Trace, TraceLines, read_trace_and_texts};
 
 /// The trace pipe's size, in bytes: the most that an unprivileged process may ask for, so that the solver seldom waits.
 const PIPE_BYTES: i32 = 1 << 20;
+/// A loop soon repeats its names, so their run gets the limit divided by this.
+const NAMES_SHARE: u32 = 4;
 
 /// Whether coverage and trace come from the same run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize, clap::ValueEnum)]
@@ -136,6 +138,21 @@ impl Observe {
         let Watched { answer, trace, .. } = self.watch(script, plain, None, self.trace, texts, interrupt)?;
         check_trace(plain, &answer)?;
         Ok(trace)
+    }
+
+    /// The [names](Trace::names) in the trace of a short run of `plain`.
+    pub(crate) fn names(
+        &self,
+        script: &Script,
+        plain: &Solver,
+        interrupt: &Interrupt,
+    ) -> Result<Observed, EvaluateError> {
+        let soft_limit = self.soft_limit.map(|it| it.div_ceil(NAMES_SHARE.into()));
+        let limit = if soft_limit.is_some() { self.limit } else { self.limit / NAMES_SHARE };
+        let (short, mut texts) = (Observe { instrumented: None, limit, soft_limit, ..*self }, LineTexts::default());
+        let Watched { trace, cpu_seconds, .. } =
+            short.watch(script, plain, None, Some(TraceLines::Ids), Some(&mut texts), interrupt)?;
+        Ok(Observed { coverage: None, trace: trace.map(|it| Arc::new(it.names(&texts))), cpu_seconds })
     }
 
     /// The counters of one run of the instrumented target on `script`, without a trace; `None` if there is no such

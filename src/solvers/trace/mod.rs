@@ -9,6 +9,7 @@
 mod anchors;
 mod hash;
 mod lcs;
+mod names;
 mod reader;
 mod record;
 mod side_by_side;

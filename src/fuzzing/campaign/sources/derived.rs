@@ -10,7 +10,7 @@ use crate::smt::operator::mutation::mutate_once;
 use crate::smt::operator::offspring::{Variation, offspring};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::{Individual, Origin};
-use crate::support::random::FuzzRng;
+use crate::support::random::{FuzzRng, chance};
 
 impl<'a> Generation<'a> {
     pub(super) fn context(&self) -> Context<'a> {
@@ -90,13 +90,11 @@ impl ScriptSource for Stringbreak {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let (context, mutators) = (generation.context(), mutators::of(generation.setup.config));
         let count = single_objective::children(generation.state.population.iter().filter(|it| it.breeds).count());
+        let is_published = generation.setup.config.has_papers_generator();
         generation.mutate(slots.start..slots.start + count as u32, |script, rng| {
-            Some(
-                (0..MUTATION_ROUNDS)
-                    .filter_map(|_| mutate_once(script, mutators, rng, &context))
-                    .last()
-                    .unwrap_or_default(),
-            )
+            // Two of the four published mutations leave the script as it is.
+            let rounds = (0..MUTATION_ROUNDS).filter(|_| !is_published || chance(rng, 0.5)).count();
+            Some((0..rounds).filter_map(|_| mutate_once(script, mutators, rng, &context)).last().unwrap_or_default())
         });
     }
 }

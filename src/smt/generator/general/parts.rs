@@ -1,7 +1,7 @@
 //! The names of `--generator`. Each selects a part of the signature by a logic.
 
 use super::construct::Construct;
-use crate::smt::generator::names;
+use crate::smt::generator::{PAPER, names};
 use crate::smt::smtlib::fragment::Fragment;
 
 /// The generator of all parts, and that which only mutates the user's seeds.
@@ -66,7 +66,7 @@ pub(crate) fn limits_of(logic: &str, fragment: &Fragment) -> Option<Fragment> {
 
 /// The names of all generators that a search can have.
 pub(crate) fn generator_names() -> Vec<&'static str> {
-    let mut all: Vec<&str> = names().chain([ALL, SEEDS]).collect();
+    let mut all: Vec<&str> = names().chain([PAPER, ALL, SEEDS]).collect();
     for name in PARTS.iter().flat_map(|part| [part.theory, part.name]) {
         if !all.contains(&name) {
             all.push(name);

@@ -11,7 +11,7 @@ use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::operator_set::OperatorSet;
 
 /// The operators that `StringFuzz` draws.
-const DRAWN: [&str; 17] = [
+pub(super) const DRAWN: [&str; 17] = [
     "not",
     ">",
     "<",

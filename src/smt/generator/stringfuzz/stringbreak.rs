@@ -1,8 +1,10 @@
 //! What `StringFuzz`'s genetic search, `stringbreak`, begins with, and what it adds to scripts.
 
 use super::RandomAst;
+use super::random_ast::DRAWN;
 use crate::smt::generator::{Generator, Grammar, Scope, StringGenerator};
 use crate::smt::smtlib::fragment::Fragment;
+use crate::smt::smtlib::operator_set::OperatorSet;
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{TermId, Terms};
@@ -23,6 +25,12 @@ pub struct Stringbreak {
 }
 
 impl Stringbreak {
+    /// The operators that it draws, and `str.to_int`, which `StringFuzz` puts in the place of `str.len`.
+    pub(crate) fn operators() -> OperatorSet {
+        let names = DRAWN.into_iter().chain(["str.to_int", "true", "false"]);
+        OperatorSet::from_names(names).expect("operators of the built-in theories")
+    }
+
     /// For the scripts of a fragment, which is about strings.
     pub fn new(fragment: &Fragment) -> Self {
         let progenitors = RandomAst {

@@ -1,0 +1,44 @@
+//! NSGA-II within niches of timeouts, by the names in their traces.
+
+use super::{Contest, Crowded, Nsga2, Scheduler, ranked};
+use crate::fuzzing::campaign::error::CampaignError;
+use crate::fuzzing::campaign::population::Known;
+use crate::fuzzing::campaign::retrace::retrace;
+use crate::fuzzing::campaign::state::State;
+use crate::fuzzing::config::RunConfig;
+use crate::fuzzing::search::niches;
+use crate::fuzzing::search::nsga2::Ranked;
+use crate::support::random::FuzzRng;
+
+/// The population has a niche of timeouts for so many members.
+const MEMBERS_PER_NICHE: usize = 4;
+
+#[derive(Debug)]
+pub(in crate::fuzzing::campaign) struct Niches;
+
+impl Scheduler for Niches {
+    fn parents(&self, state: &State, config: &RunConfig, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
+        Nsga2(Crowded::Never).parents(state, config, count, rng)
+    }
+
+    fn survivors(&self, contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError> {
+        let Contest { setup, state, recorder, contenders, points, .. } = contest;
+        let known = |index: usize| &contenders[index].known;
+        let (mut slow, others): (Vec<usize>, Vec<usize>) =
+            (0..contenders.len()).partition(|&it| known(it).trace_lines.is_some());
+        slow.sort_by_key(|&it| known(it).evaluated.complexity);
+        let (traced, store): (Vec<&Known>, _) = (slow.iter().map(|&it| known(it)).collect(), recorder.traces());
+        let log = setup.source.log(recorder);
+        state.similarities.know(&traced, log, setup.pool, setup.similarity, |lost| retrace(setup, store, lost))?;
+        // The record has Eq. 3 and the lengths, but not the traces of earlier generations.
+        let lacking = |script: usize, founder: usize| {
+            let [ours, theirs] = [script, founder].map(|it| known(it).trace_lines.unwrap_or(0));
+            let common = state.similarities.of(known(script), known(founder)) * (ours + theirs) as f64 / 2.0;
+            theirs.saturating_sub(common.round() as u64)
+        };
+        let size = setup.config.population as usize;
+        let mut all = niches::divide(&slow, size.div_ceil(MEMBERS_PER_NICHE), lacking);
+        all.push(others);
+        Ok(ranked(&points, &niches::survivors(&all, &points, size)))
+    }
+}

@@ -1,0 +1,65 @@
+//! The paper's searches on the paper's operators, and the variant `niches`.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::time::Duration;
+
+use crate::support::folder::{Folder, has};
+use crate::support::timing::{limit_for, option};
+
+const FUZZ: &str = "fuzz --generator paper --instrumented none --no-learn --no-confirm --no-triage --no-hunt";
+const SLOW: &str = r#"(set-logic QF_S)(declare-const a String)(declare-const b Int)(declare-const c String)
+    (assert (> (str.len a) (str.indexof "a" c b)))(check-sat)"#;
+
+fn folder() -> Folder {
+    Folder::new(SLOW, &["z3str3", "cvc4"])
+}
+
+/// One column of a run's evaluations.
+fn column(folder: &Folder, run: &str, name: &str) -> Vec<String> {
+    let mut reader = csv::Reader::from_path(folder.path(run).join("evaluations.csv")).expect("a table");
+    let place = reader.headers().expect("a head").iter().position(|it| it == name).expect(name);
+    reader.records().map(|row| row.expect("a row")[place].to_owned()).collect()
+}
+
+#[test]
+fn every_search_keeps_to_the_papers_operators_and_stringbreak_only_adds_and_pops() {
+    let allowed = "set-logic declare-fun assert check-sat - not < <= > >= str.contains str.prefixof str.suffixof str.at \
+        str.len str.to.int str.indexof str.replace str.substr str.in.re re.* re.+";
+    let folder = folder();
+    for variant in ["paper", "random", "stringfuzz"] {
+        let size = "--limit 100ms --observe-limit 50ms --timings 1 --pop 8 --generations 3";
+        folder.run(&format!("{FUZZ} --variant {variant} {size} --out {variant}"));
+        let mut heads = BTreeSet::new();
+        for file in fs::read_dir(folder.path(variant).join("population")).expect("a result set") {
+            let text = fs::read_to_string(file.expect("a file").path()).expect("a script");
+            let without_literals: String = text.split('"').step_by(2).collect();
+            heads.extend(
+                without_literals.split('(').skip(1).filter_map(|it| it.split([' ', ')']).next()).map(str::to_owned),
+            );
+        }
+        let is_allowed = |head: &String| head.is_empty() || allowed.split_whitespace().any(|it| it == head);
+        assert!(heads.len() > 6 && heads.iter().all(is_allowed), "{variant}: {heads:?}");
+    }
+    let operators: BTreeSet<String> = column(&folder, "stringfuzz", "operator").into_iter().collect();
+    assert!(
+        operators.contains("add") && operators.iter().all(|it| ["", "add", "pop"].contains(&it.as_str())),
+        "{operators:?}"
+    );
+    has(&folder.ends(2, &format!("{FUZZ} --out ours")), &["choose a --variant"]);
+}
+
+#[test]
+fn niches_keeps_only_the_names_of_timeouts_and_can_be_resumed_and_replayed() {
+    let (folder, limit) = (folder(), option(limit_for("cvc4", SLOW, Duration::from_millis(500))));
+    folder.run(&format!("{FUZZ} --variant niches --seeds a.smt2 --limit {limit} --pop 6 --generations 1 --out run"));
+    folder.run("fuzz --resume run --generations 3 --no-triage --no-hunt");
+    folder.run("fuzz --replay run --out again");
+    assert_eq!(folder.read("run/evaluations.csv"), folder.read("again/evaluations.csv"));
+    let rows = column(&folder, "run", "target_result").into_iter().zip(column(&folder, "run", "trace_lines"));
+    let traced: Vec<(String, u32)> = rows.filter_map(|(result, names)| Some((result, names.parse().ok()?))).collect();
+    assert!(
+        !traced.is_empty() && traced.iter().all(|(result, names)| result == "timeout" && (10..200).contains(names)),
+        "{traced:?}"
+    );
+}
