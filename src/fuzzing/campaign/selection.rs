@@ -100,6 +100,7 @@ impl Campaign<'_> {
         cut_short: bool,
     ) -> Result<(), CampaignError> {
         let spent = self.clock.spent();
+        self.recorder.population(row.generation, self.state.population.iter().map(|member| member.known.id()))?;
         if cut_short {
             // No checkpoint: a resumed run goes back to before this generation, and completes it.
             self.recorder.stopped(rows, row, self.state.similarities.used(), spent)?;

@@ -6,10 +6,11 @@ use std::path::Path;
 use crate::support::storage::{RecordError, RunDirectory, names};
 
 /// What a replay writes besides its beginning, in the order in which a run writes it: the summary comes last.
-const OF_THE_SEARCH: [&str; 19] = [
+const OF_THE_SEARCH: [&str; 20] = [
     names::OBSERVATIONS,
     names::EVALUATIONS,
     names::GENERATIONS,
+    names::POPULATIONS,
     names::KNOWN,
     names::STORE,
     names::CANDIDATES,

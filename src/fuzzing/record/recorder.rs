@@ -11,7 +11,8 @@ use super::Climbed;
 use super::beginning;
 use super::checkpoint::Checkpoint;
 use super::format::{
-    Aftermath, CoverageRow, Environment, EvaluationRow, FrontRow, GenerationRow, LineTable, Spent, Summary, SuspectRow,
+    Aftermath, CoverageRow, Environment, EvaluationRow, FrontRow, GenerationRow, LineTable, PopulationRow, Spent,
+    Summary, SuspectRow,
 };
 use super::lessons::{Lesson, LessonStore};
 use super::log::ObservationLog;
@@ -38,6 +39,8 @@ pub struct Recorder {
     log: ObservationLog,
     evaluations: Table<EvaluationRow>,
     generations: Table<GenerationRow>,
+    /// A run with a ladder has none, because it ends many generations a second.
+    populations: Option<Table<PopulationRow>>,
     traces: TraceStore,
     /// Only for the released methods that return or change the folders of candidates. A campaign never opens it.
     pub(crate) folders: OnceLock<DefectStore>,
@@ -99,6 +102,7 @@ impl Recorder {
         }
         let last = checkpoint.as_ref().ok().and_then(Option::as_ref).map(|checkpoint| checkpoint.record.generation);
         recorder.suspects.keep_until(last)?;
+        recorder.keep_populations_until(last)?;
         // What was learned after the last recorded generation is known from the next one on.
         let next = recorder.log.last_generation().map(|last| last + 1);
         recorder.lessons.keep_until(next)?;
@@ -122,6 +126,7 @@ impl Recorder {
             checkpointed: None,
             log: ObservationLog::open(&observations.join(OBSERVATION_LOG))?,
             generations: Table::open(&directory.path(names::GENERATIONS))?,
+            populations: (!config.ladder).then(|| Table::open(&directory.path(names::POPULATIONS))).transpose()?,
             traces: TraceStore::open(&observations.join(TRACES))?,
             folders: OnceLock::new(),
             suspects: SuspectStore::open(directory.root())?,
@@ -161,6 +166,7 @@ impl Recorder {
         self.evaluations.keep_while(|_| false)?;
         self.generations.keep_while(|_| false)?;
         self.suspects.keep_until(None)?;
+        self.keep_populations_until(None)?;
         self.begin_generation();
         Ok(())
     }

@@ -24,6 +24,8 @@ pub mod names {
     pub const EVALUATIONS: &str = "evaluations.csv";
     /// One row per generation.
     pub const GENERATIONS: &str = "generations.csv";
+    /// The members of each generation's population.
+    pub(crate) const POPULATIONS: &str = "populations.csv";
     /// The final population.
     pub const POPULATION: &str = "population";
     /// The Pareto front.

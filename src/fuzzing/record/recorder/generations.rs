@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use super::Recorder;
-use crate::fuzzing::record::format::{CheckpointRecord, EvaluationRow, GenerationRow, Spent};
+use crate::fuzzing::record::format::{CheckpointRecord, EvaluationRow, GenerationRow, PopulationRow, Spent};
 use crate::fuzzing::record::{Checkpoint, ScriptLog, Similarities, StoppedWithin};
 use crate::solvers::evaluate::individual::Individual;
 use crate::support::storage::RecordError;
@@ -67,6 +67,22 @@ impl Recorder {
     fn rows_of_generation(&mut self, rows: &[EvaluationRow], row: &GenerationRow) -> Result<(), RecordError> {
         self.write_rows(self.generation_start, rows)?;
         self.generations.append(row)
+    }
+
+    /// Records who has survived a generation.
+    pub(crate) fn population(
+        &mut self,
+        generation: u32,
+        members: impl Iterator<Item = u32>,
+    ) -> Result<(), RecordError> {
+        let Some(table) = &mut self.populations else { return Ok(()) };
+        let rows: Vec<_> = members.map(|id| PopulationRow { generation, id }).collect();
+        table.replace_from(table.position(), &rows)
+    }
+
+    pub(super) fn keep_populations_until(&mut self, last: Option<u32>) -> Result<(), RecordError> {
+        let Some(table) = &mut self.populations else { return Ok(()) };
+        table.keep_while(|row| Some(row.generation) <= last).map(drop)
     }
 
     /// Waits until all scripts and evaluations are on the disk.
