@@ -108,7 +108,7 @@ enum Verb {
     /// Show where a slow script's time goes, and how it grows
     Explain(cmd::explain::ExplainArgs),
     /// Print the trace similarity of two scripts
-    Similarity(cmd::similarity::SimilarityArgs),
+    Similarity(cmd::similarity::AllArgs),
     /// Reduce a script while a property holds
     #[command(mut_arg("keep", cmd::reduce::with_later_properties))]
     Reduce {
@@ -171,7 +171,7 @@ impl Verb {
             Verb::Matrix { args, perturbing } => return perturbing.run(args, interrupt, output),
             Verb::Explain(args) => cmd::explain::run(args, interrupt, output)?,
             Verb::Triage(args) => return cmd::triage::run(args, interrupt, output),
-            Verb::Similarity(args) => return cmd::similarity::run(args, interrupt, output),
+            Verb::Similarity(args) => return args.run(interrupt, output),
             Verb::Status(args) => cmd::status::run(args, output)?,
             Verb::Report(args) => cmd::report::run(args, output)?,
             Verb::Generate(args) => cmd::generate::run(args)?,

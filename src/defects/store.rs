@@ -5,6 +5,7 @@
 
 mod across;
 mod candidates;
+mod census;
 mod entry;
 mod event;
 mod examine;
@@ -25,6 +26,7 @@ pub(crate) mod views;
 
 pub(crate) use across::{OfRun, across_runs};
 pub(crate) use candidates::{Candidate, Folder};
+pub(crate) use census::{CountedCause, census};
 pub(crate) use entry::Entry;
 pub(crate) use event::{
     Dismissal, Event, Explained, Fact, Form, Found, Judgement, LearnedPattern, Reduced, Setting, Stored,

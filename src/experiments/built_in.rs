@@ -25,6 +25,12 @@ pub(crate) fn named(word: &Path) -> Option<&'static str> {
     names().into_iter().find(|name| *name == word.strip_suffix(".toml").unwrap_or(word))
 }
 
+/// The built-in experiment of which this file is a copy.
+pub(crate) fn with_text_of(path: &Path) -> Option<&'static str> {
+    let text = fs::read(path).ok()?;
+    named(FILES.files().find(|file| file.contents() == text)?.path())
+}
+
 /// The file of the built-in experiment `name`. The files are laid into the cache, where the plan can name its seeds for every
 /// later process, on a cluster too.
 ///

@@ -1,4 +1,4 @@
-//! Experiments of campaigns: searches for slow scripts, the measurement of their result sets, and their triage.
+//! Experiments of campaigns: searches for slow scripts, the measurement of their result sets, their triage and their census.
 
 mod run;
 
@@ -12,12 +12,19 @@ use super::kind::{Estimate, Kind};
 use super::plan_file::PlanFile;
 use super::tables::Tables;
 use super::task::{Jobs, TaskRun};
-use super::{Adjustments, Arm, ExperimentError, ExperimentFolder, Plan, Spec, Task, TaskState, TriageSettings};
+use super::{
+    Adjustments, Arm, CensusSettings, ExperimentError, ExperimentFolder, Phase, Plan, Spec, Task, TaskState,
+    TriageSettings,
+};
 use crate::fuzzing::config::{ConfirmSettings, RunConfig, RunOptions};
 use crate::fuzzing::search::Variant;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::{Cache, ProvisionError, find, known_profiles};
 use crate::support::failure::SolverUnusable;
+use crate::support::storage::names;
+
+/// A guess at the CPU time of a census, in limits of the search for each member of the result set.
+const CENSUS_LIMITS: f64 = 3.0;
 
 /// What an experiment of campaigns has besides its arms.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,6 +35,7 @@ pub(crate) struct Campaigns {
     pub(crate) measure_limit: Duration,
     /// What the triage after each search may spend, if there is one.
     pub(crate) triage: TriageSettings,
+    pub(crate) census: Option<CensusSettings>,
     /// What all runs have in common.
     pub(crate) settings: RunOptions,
 }
@@ -76,6 +84,7 @@ impl Kind for Campaigns {
         file.baseline = Some(self.baseline.clone());
         file.measure_limit = Some(self.measure_limit);
         file.triage = self.triage;
+        file.census.clone_from(&self.census);
         file.settings = self.settings.clone();
     }
 
@@ -113,11 +122,14 @@ impl Kind for Campaigns {
     fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn Kind>> {
         adjustments.only(&["--target", "--reference", "--instrumented", "--limit", "--solver-budget"], CAMPAIGNS)?;
         let Adjustments { target, reference, instrumented, limit, solver_budget, .. } = adjustments.clone();
+        // The releases beside the specification's target say nothing about another.
+        let is_other = target.is_some() && target != self.settings.target;
+        let census = self.census.clone().map(|census| if is_other { CensusSettings::default() } else { census });
         let given = RunOptions { target, reference, instrumented, limit, solver_budget, ..RunOptions::default() };
-        Ok(Arc::new(Campaigns { settings: given.or(self.settings.clone()), ..self.clone() }))
+        Ok(Arc::new(Campaigns { settings: given.or(self.settings.clone()), census, ..self.clone() }))
     }
 
-    /// A triage may come where there was none.
+    /// A triage or a census may come where there was none.
     fn continues(&self, plan: &Plan, earlier: &Plan) -> Result<(), String> {
         let before: &Campaigns = plan.at_same_scale(earlier)?;
         if self.measure_limit != before.measure_limit {
@@ -127,11 +139,16 @@ impl Kind for Campaigns {
             let triaged = before.triage(then);
             self.options(now, plan.seed) == before.options(then, earlier.seed)
                 && (triaged.is_none() || self.triage(now) == triaged)
-        })
+        })?;
+        if before.census.is_some() && self.census != before.census { Err("the census".into()) } else { Ok(()) }
     }
 
     fn state(&self, root: &Path, task: &Task<'_>) -> Result<TaskState, ExperimentError> {
-        TaskState::of(root, self.measure_limit, self.triage(task.arm).is_some())
+        let mut state = TaskState::of(root, self.measure_limit, self.triage(task.arm).is_some())?;
+        if self.census.is_some() && !root.join(names::CENSUS).is_file() {
+            state.phase = state.phase.min(Phase::Triaging);
+        }
+        Ok(state)
     }
 
     fn estimate(&self, plan: &Plan, task: &Task<'_>, _: &TaskState) -> Result<Estimate, ExperimentError> {
@@ -140,10 +157,12 @@ impl Kind for Campaigns {
         // A guess: the target answers half of a result set at once, and the other half not at all.
         let measurement = f64::from(config.population) / 2.0 * self.measure_limit.as_secs_f64();
         let triage = self.triage(task.arm).map(|triage| triage.allowance(search.unwrap_or(0.0)).as_secs_f64());
-        Ok(Estimate { search, measurement, triage: triage.unwrap_or(0.0) })
+        let census =
+            self.census.as_ref().map(|_| CENSUS_LIMITS * f64::from(config.population) * config.limit.as_secs_f64());
+        Ok(Estimate { search, measurement, triage: triage.unwrap_or(0.0) + census.unwrap_or(0.0) })
     }
 
-    /// Names all missing solvers in one command.
+    /// Names all missing solvers in one command, and fetches the releases of the census.
     fn prepare(&self, plan: &Plan, jobs: &dyn Jobs) -> anyhow::Result<()> {
         let cache = Cache::locate()?;
         let profiles = known_profiles(jobs.profiles(), &cache)?;
@@ -157,7 +176,8 @@ impl Kind for Campaigns {
             missing.extend([target, reference].into_iter().chain(instrumented).filter(is_missing));
         }
         if missing.is_empty() {
-            return Ok(());
+            let mut releases = self.census.iter().flat_map(|census| census.before.iter().chain(&census.after));
+            return releases.try_for_each(|release| jobs.solver(release).map(drop));
         }
         let names: Vec<String> = missing.iter().map(|name| format!("\"{name}\"")).collect();
         Err(SolverUnusable(format!("solvers are not installed; run: mulstringfuzz setup {}", names.join(" "))).into())

@@ -12,8 +12,8 @@ use super::planted::{self, Planted};
 use super::reported::{self, Reported};
 use super::spec::Document;
 use super::{
-    Arm, Campaigns, Compute, CoverageSettings, Coverages, Defect, ExperimentError, HuntSettings, Hunts, Plan, Spec,
-    TriageSettings,
+    Arm, Campaigns, CensusSettings, Compute, CoverageSettings, Coverages, Defect, ExperimentError, HuntSettings, Hunts,
+    Plan, Spec, TriageSettings,
 };
 use crate::fuzzing::config::RunOptions;
 use crate::support::duration;
@@ -34,6 +34,8 @@ pub(crate) struct PlanFile {
     pub(crate) measure_limit: Option<Duration>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub(crate) triage: TriageSettings,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) census: Option<CensusSettings>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub(crate) settings: RunOptions,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -79,6 +81,7 @@ impl PlanFile {
                 baseline: self.baseline.clone().unwrap_or_default(),
                 measure_limit: self.measure_limit.unwrap_or_default(),
                 triage: self.triage,
+                census: self.census.clone(),
                 settings: self.settings.clone(),
             })
         }

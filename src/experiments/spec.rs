@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use super::ExperimentError;
 use super::arm::Arm;
+use super::census::CensusSettings;
 use super::compute::Compute;
 use super::coverages::CoverageSettings;
 use super::hunts::{Defect, Grid, HuntSettings};
@@ -69,6 +70,8 @@ pub(crate) struct Spec {
     /// What the triages of all campaigns have in common.
     #[serde(default)]
     pub(crate) triage: TriageSettings,
+    /// Of campaigns: the census after each search, if there is one.
+    pub(crate) census: Option<CensusSettings>,
     /// What all hunts have in common.
     pub(crate) hunt: Option<HuntSettings>,
     /// What is run to measure coverage.
@@ -138,6 +141,7 @@ impl Spec {
             repeats: scale.repeats,
             measure_limit: scale.measure_limit,
             triage: scale.triage.or(self.triage),
+            census: self.census.clone(),
             settings: scale.settings.clone().or(self.settings.clone()),
             hunt: self.hunt.clone().map(|hunt| scale.hunt.clone().or(hunt)),
             coverage: self.coverage.clone().map(|coverage| scale.coverage.clone().or(coverage)),

@@ -9,6 +9,7 @@ use anyhow::Context;
 use super::{Defect, ExperimentFolder, HuntConfig, Phase, Task};
 use crate::defects::oracle::OracleError;
 use crate::defects::reports::List;
+use crate::defects::store::CountedCause;
 use crate::fuzzing::config::RunOptions;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::EvaluateError;
@@ -39,6 +40,9 @@ pub(crate) trait Jobs {
 
     /// Groups and confirms the candidates of the search in `root`, on one core.
     fn triage(&self, root: &Path, budget: Duration, confirm_limit: Option<Duration>) -> anyhow::Result<List>;
+
+    /// The causes of all those candidates, on one core.
+    fn causes(&self, root: &Path) -> anyhow::Result<Vec<CountedCause>>;
 
     /// Hunts on one core.
     fn hunt(&self, hunt: &HuntOrder<'_>) -> anyhow::Result<()>;

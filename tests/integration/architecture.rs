@@ -145,7 +145,7 @@ fn within_a_folder_a_module_uses_only_those_above_it() {
 
 /// The only files beside the library's root that may use `compat`. Each reads folders that a release may have written.
 const READERS_OF_OLD_FOLDERS: [(&str, &str); 6] = [
-    ("commands/cmd/experiment.rs", "experiments with plants, which had no plan"),
+    ("commands/cmd/experiment.rs", "experiments with plants, which had no plan, and built-in ones that have changed"),
     ("commands/job/fuzz/campaign.rs", "resumes and replays runs of formats 1 and 2"),
     ("defects/store/import.rs", "candidates that a release kept as folders"),
     ("fuzzing/record/beginning.rs", "screening.toml"),

@@ -52,7 +52,7 @@ fn summary(run: &Path) -> serde_json::Value {
 
 /// The files that a replay must reproduce, and their contents.
 fn reproducible(run: &Path) -> Vec<(String, Vec<u8>)> {
-    let mut files = vec!["front.csv".to_owned(), "generations.csv".to_owned(), "suspects.csv".to_owned()];
+    let mut files = ["front.csv", "generations.csv", "populations.csv", "suspects.csv"].map(String::from).to_vec();
     for entry in fs::read_dir(run.join("population")).expect("the population") {
         files.push(format!("population/{}", entry.expect("an entry").file_name().to_string_lossy()));
     }

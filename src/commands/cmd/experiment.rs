@@ -14,9 +14,11 @@ use std::time::SystemTime;
 use anyhow::Context;
 
 use crate::commands::exit::Status;
+use crate::compat::experiments::built_in::as_released;
 use crate::compat::experiments::planted_folder;
-use crate::experiments::{ExperimentFolder, built_in, names};
+use crate::experiments::{ExperimentFolder, Plan, built_in, names};
 use crate::solvers::solver::process::Interrupt;
+use crate::support::stderr::say;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
@@ -95,6 +97,20 @@ fn specification(spec: &Path) -> anyhow::Result<PathBuf> {
         }
         _ => spec.to_owned(),
     })
+}
+
+/// The plan of a specification for the folder `root`. What a release has begun there keeps its settings.
+fn specified(spec: &Path, scale: &str, root: &Path) -> anyhow::Result<Plan> {
+    let file = specification(spec)?;
+    let plan = Plan::specified(&file, scale)?;
+    let released = ExperimentFolder::read(root).ok().and_then(|stored| as_released(&file, &plan, &stored.plan));
+    if released.is_some() {
+        say!(
+            "{} keeps the settings of the release that began it; a new --out gets the paper's operators",
+            root.display()
+        );
+    }
+    Ok(released.unwrap_or(plan))
 }
 
 impl Which {

@@ -60,6 +60,29 @@ pub struct SimilarityArgs {
     pub json: bool,
 }
 
+/// [`SimilarityArgs`] is released, so it cannot get further fields.
+#[derive(Clone, Debug, clap::Args)]
+pub(crate) struct AllArgs {
+    #[command(flatten)]
+    released: SimilarityArgs,
+    /// Compare which names occur in the traces, whatever their digits and order, as `fuzz --variant niches` does
+    #[arg(long, conflicts_with = "diff")]
+    names: bool,
+}
+
+impl AllArgs {
+    pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+        let read = if self.names { job::names } else { job::traces };
+        let traces = read(&self.released.request(), interrupt)?;
+        // The comparison may take hours, and the user who reads that will press Ctrl-C.
+        if interrupt.exit_on_next_signal() {
+            return Ok(Status::Interrupted);
+        }
+        traces.compare().print(self.released.json, output).context("cannot write the result")?;
+        Ok(Status::Done)
+    }
+}
+
 impl SimilarityArgs {
     fn request(&self) -> SimilarityRequest {
         SimilarityRequest {
@@ -82,11 +105,5 @@ impl SimilarityArgs {
 /// When a file cannot be read, the two are of different kinds, the solver is missing or writes no traces, or the user
 /// interrupts.
 pub fn run(args: &SimilarityArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
-    let traces = job::traces(&args.request(), interrupt)?;
-    // The comparison may take hours, and the user who reads that will press Ctrl-C.
-    if interrupt.exit_on_next_signal() {
-        return Ok(Status::Interrupted);
-    }
-    traces.compare().print(args.json, output).context("cannot write the result")?;
-    Ok(Status::Done)
+    AllArgs { released: args.clone(), names: false }.run(interrupt, output)
 }

@@ -126,6 +126,14 @@ pub fn traces(args: &SimilarityRequest, interrupt: &Interrupt) -> anyhow::Result
     Ok(Traces { first, second, texts })
 }
 
+/// The same, with only the [names](Trace::names) in each trace.
+pub(crate) fn names(args: &SimilarityRequest, interrupt: &Interrupt) -> anyhow::Result<Traces> {
+    let with_texts = SimilarityRequest { ids: true, diff: true, ..args.clone() };
+    let Traces { first, second, texts } = traces(&with_texts, interrupt)?;
+    let texts = texts.unwrap_or_default();
+    Ok(Traces { first: first.names(&texts), second: second.names(&texts), texts: None })
+}
+
 /// Says how long a comparison takes, if that is long, and what would be quicker.
 fn say_how_long(seconds: f64, (first, second): (u64, u64)) {
     if seconds > LONG {

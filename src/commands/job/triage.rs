@@ -14,7 +14,9 @@ use crate::commands::job::fuzz::aftermath::recount;
 use crate::commands::job::recorded::recorded;
 use crate::defects::reports::Stopped;
 use crate::defects::store::views::{self, CLUSTERS, List, RunFolders};
-use crate::defects::store::{Dismissal, Examine, Plan, Session, Stage, Step, Store, Told, advance, import, is_pending};
+use crate::defects::store::{
+    CountedCause, Dismissal, Examine, Plan, Session, Stage, Step, Store, Told, advance, census, import, is_pending,
+};
 use crate::fuzzing::campaign::CampaignError;
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::read_summary;
@@ -160,6 +162,23 @@ pub(super) fn triaged(
         }
         Ok(list)
     })
+}
+
+/// The causes of all candidates of the run in `root`, which the caller has locked. The run's own store stays as it is.
+pub(super) fn causes_of_run(
+    root: &Path,
+    profiles: Option<&Path>,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Vec<CountedCause>> {
+    let (config, _) = recorded(root)?;
+    let confirm_limit = Some(2 * config.limit);
+    let request = TriageRequest { confirm_limit, no_explain: true, ..TriageRequest::of_run(root, &config, profiles)? };
+    let session = solvers::session(&request, Vec::new(), interrupt)?;
+    let folder = root.join(names::CENSUS_STORE);
+    fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
+    let mut store = Store::read(&folder)?.unwrap_or_else(|| Store::new(&folder, session.setting()));
+    let run = import::of_run(root, &session.setting())?;
+    census(&run, &mut store, &session, interrupt).map_err(|error| CampaignError::from(error).into_cause())
 }
 
 /// `None` if a solver has changed since the run.

@@ -83,8 +83,11 @@ impl<'a> Collected<'a> {
     /// How many runs are finished, of how many.
     pub fn finished(&self) -> String {
         let arms: Vec<_> = self.arms.iter().map(|it| it.arm.current()).collect();
-        let arms =
-            arms.iter().zip(&self.arms).map(|(arm, it)| tables::ArmRuns { arm, runs: it.runs.clone() }).collect();
+        let arms = arms
+            .iter()
+            .zip(&self.arms)
+            .map(|(arm, it)| tables::ArmRuns { arm, runs: it.runs.clone(), censuses: [].into() })
+            .collect();
         tables::Collected { plan: &self.plan.current(), campaigns: &self.campaigns.current(), arms }.finished()
     }
 }

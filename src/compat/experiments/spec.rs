@@ -138,7 +138,7 @@ impl From<engine::Scale> for Scale {
 impl From<Spec> for engine::Spec {
     fn from(it: Spec) -> Self {
         convert!(Self, it, [title, reproduces, baseline, compute, seed, triage, hunt, coverage, grid, defect],
-            settings: it.settings.into(), arm: it.arm.into_iter().map(Into::into).collect(),
+            census: None, settings: it.settings.into(), arm: it.arm.into_iter().map(Into::into).collect(),
             scale: it.scale.into_iter().map(|(name, scale)| (name, scale.into())).collect())
     }
 }
@@ -154,7 +154,7 @@ impl From<engine::Spec> for Spec {
 impl From<Campaigns> for engine::Campaigns {
     fn from(it: Campaigns) -> Self {
         convert!(Self, it, [baseline, measure_limit, triage],
-            settings: it.settings.into())
+            census: None, settings: it.settings.into())
     }
 }
 

@@ -98,6 +98,10 @@ pub(super) fn is_specific(operator: &str) -> bool {
     !BASIC.contains(&operator) && !CONNECTIVES.contains(&operator)
 }
 
+pub(super) fn is_predicate(operator: &str) -> bool {
+    PREDICATES.contains(&operator)
+}
+
 /// The operators of a script that have this common name.
 fn spellings(name: &str, script: &Script) -> BTreeSet<&'static str> {
     let own = |(term, common)| match script.terms.head(term) {
@@ -230,7 +234,7 @@ impl Signature {
     }
 
     pub(super) fn has_function(&self) -> bool {
-        self.operators.iter().any(|name| !PREDICATES.contains(&name.as_str()))
+        self.operators.iter().any(|name| !is_predicate(name))
     }
 
     /// Whether a search will likely find a better witness: it has many operators, or needs more than its missing rewrite.

@@ -1,6 +1,7 @@
-//! The phases of a campaign's run: the search, the measurement of its result set, and the triage of its candidates.
+//! The phases of a campaign's run: the search, the measurement of its result set, and the triage and the census of its candidates.
 
-use std::path::PathBuf;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
@@ -9,11 +10,15 @@ use rayon::prelude::*;
 
 use super::Campaigns;
 use crate::experiments::task::TaskRun;
-use crate::experiments::{Phase, TriageSettings, Triaged};
+use crate::experiments::{Census, CensusSettings, Phase, TriageSettings, Triaged};
 use crate::fuzzing::record::format::ResultRow;
 use crate::fuzzing::record::{ResultSet, read_defects, read_population, read_summary};
 use crate::smt::smtlib::parser::{self, ParseOptions};
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::evaluate::time;
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::profile::SolverSpec;
 use crate::support::stderr::progress;
 use crate::support::storage::{RecordError, RunDirectory, names};
 use crate::support::threads::thread_pool;
@@ -38,9 +43,18 @@ pub(super) fn run(campaigns: &Campaigns, run: &TaskRun<'_>) -> anyhow::Result<()
     }
     if run.phase()? == Phase::Triaging
         && let Some(settings) = campaigns.triage(task.arm)
+        && Triaged::read(&run.root())?.is_none()
     {
         progress!("triaging {task}");
         triage(run, &settings).context("the triage")?;
+    }
+    if run.phase()? == Phase::Triaging
+        && !run.interrupt.is_set()
+        && let Some(settings) = &campaigns.census
+        && Census::read(&run.root())?.is_none()
+    {
+        progress!("counting the causes of {task}");
+        census(run, settings, campaigns.config(task.arm, run.seed())?.limit).context("the census")?;
     }
     Ok(())
 }
@@ -54,10 +68,8 @@ fn measure(run: &TaskRun<'_>, limit: Duration) -> anyhow::Result<()> {
     let mut members = read_population(root)?;
     members.retain(|id, _| !results.rows().contains_key(id));
     let results = Mutex::new(results);
-    let options = ParseOptions { dialect: Some(target.profile.dialect) };
     let measure_member = |(id, path): (u32, PathBuf)| {
-        let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
-        let script = parser::parse(&text, &path.display().to_string(), &options)?;
+        let script = read_member(&path, &target)?;
         let row = ResultRow::new(
             id,
             limit.as_secs_f64(),
@@ -68,6 +80,12 @@ fn measure(run: &TaskRun<'_>, limit: Duration) -> anyhow::Result<()> {
     };
     // Free threads take the next member, because the times range from milliseconds to the limit.
     thread_pool(run.threads.get())?.install(|| members.into_iter().par_bridge().try_for_each(measure_member))
+}
+
+fn read_member(path: &Path, target: &Solver) -> anyhow::Result<Script> {
+    let text = std::fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))?;
+    let options = ParseOptions { dialect: Some(target.profile.dialect) };
+    Ok(parser::parse(&text, &path.display().to_string(), &options)?)
 }
 
 /// Records what the triage came to, unless it is interrupted: then the next call goes on.
@@ -87,4 +105,29 @@ fn triage(run: &TaskRun<'_>, settings: &TriageSettings) -> anyhow::Result<()> {
         directory.write(names::TRIAGED, &serde_json::to_vec_pretty(&Triaged::of_list(triage.as_ref(), allowance))?)?;
     }
     Ok(())
+}
+
+/// Finds the causes of all candidates, and runs the result set on the other releases.
+fn census(run: &TaskRun<'_>, settings: &CensusSettings, limit: Duration) -> anyhow::Result<()> {
+    let root = &run.root();
+    let [target, _] = run.jobs.solvers_of(root)?;
+    let (directory, members) = (RunDirectory::open(root)?, read_population(root)?);
+    let timeouts = |release: Option<&SolverSpec>| {
+        let mut slow = BTreeSet::new();
+        let Some(release) = release else { return Ok(slow) };
+        let solver = run.jobs.solver(release)?;
+        for (&id, path) in &members {
+            if ran_out(&time(&read_member(path, &target)?, &solver, limit, run.interrupt)?, limit) {
+                slow.insert(id);
+            }
+        }
+        anyhow::Ok(slow)
+    };
+    let census = Census {
+        causes: run.jobs.causes(root)?,
+        result_set: members.keys().copied().collect(),
+        timeouts_before: timeouts(settings.before.as_ref())?,
+        timeouts_after: timeouts(settings.after.as_ref())?,
+    };
+    Ok(directory.write(names::CENSUS, &serde_json::to_vec_pretty(&census)?)?)
 }

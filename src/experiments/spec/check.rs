@@ -6,7 +6,7 @@ use crate::experiments::arm::{check_name, is_default};
 use crate::experiments::compute::Compute;
 
 /// What only campaigns have.
-const FUZZING: &str = "`baseline`, `measure-limit`, `triage` and `settings`";
+const FUZZING: &str = "`baseline`, `census`, `measure-limit`, `triage` and `settings`";
 
 impl Spec {
     /// Whether it is one experiment of one kind, with all that this kind needs and nothing of another one; if not, why not.
@@ -64,6 +64,7 @@ impl Spec {
     /// Whether it has what only campaigns have.
     fn fuzzes(&self) -> bool {
         self.baseline.is_some()
+            || self.census.is_some()
             || !is_default(&self.settings)
             || !is_default(&self.triage)
             || self.scale.values().any(|scale| scale.measure_limit.is_some() || !is_default(&scale.settings))

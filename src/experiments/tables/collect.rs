@@ -1,10 +1,12 @@
 //! The finished campaigns of an experiment, by arm.
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 
+use super::census;
 use super::layout::{Format, Table};
 use super::measure::{MEASURES, Measure, TRIAGE_MEASURES};
-use crate::experiments::{Arm, Campaigns, ExperimentError, ExperimentFolder, Phase, Plan, RunMeasures};
+use crate::experiments::{Arm, Campaigns, Census, ExperimentError, ExperimentFolder, Phase, Plan, RunMeasures};
 
 /// The finished runs of one arm.
 #[derive(Clone, Debug)]
@@ -13,6 +15,8 @@ pub(crate) struct ArmRuns<'a> {
     pub(crate) arm: &'a Arm,
     /// Its runs: the repeat, the run directory, the numbers.
     pub(crate) runs: Vec<(u32, PathBuf, RunMeasures)>,
+    /// By the repeat.
+    pub(crate) censuses: BTreeMap<u32, Census>,
 }
 
 impl ArmRuns<'_> {
@@ -40,12 +44,14 @@ impl<'a> Collected<'a> {
     /// [`ExperimentError::NothingFinished`], [`ExperimentError::Record`].
     pub(crate) fn read(folder: &'a ExperimentFolder, campaigns: &'a Campaigns) -> Result<Self, ExperimentError> {
         let plan = &folder.plan;
-        let mut arms: Vec<ArmRuns<'_>> = plan.arms.iter().map(|arm| ArmRuns { arm, runs: Vec::new() }).collect();
+        let mut arms: Vec<ArmRuns<'_>> =
+            plan.arms.iter().map(|arm| ArmRuns { arm, runs: Vec::new(), censuses: BTreeMap::new() }).collect();
         for task in plan.tasks() {
             if folder.state_of(&task)?.phase == Phase::Finished {
                 let root = folder.run_of(&task);
                 let measures = RunMeasures::read(&root)?;
                 if let Some(own) = arms.iter_mut().find(|each| each.arm.name == task.arm.name) {
+                    own.censuses.extend(Census::read(&root)?.map(|census| (task.repeat, census)));
                     own.runs.push((task.repeat, root, measures));
                 }
             }
@@ -76,6 +82,8 @@ pub(super) fn runs_csv(collected: &Collected<'_>) -> String {
     columns.extend(["convergence_generation", "core_seconds", "solved_in_a_second", "solved"]);
     let triage: &[Measure] = if collected.campaigns.triages() { &TRIAGE_MEASURES } else { &[] };
     columns.extend(triage.iter().map(|measure| measure.key));
+    let counts = census::counts(collected.campaigns);
+    columns.extend(counts.iter().map(|count| count.key));
     let mut records = Vec::new();
     for arm in &collected.arms {
         for (repeat, _, run) in &arm.runs {
@@ -86,6 +94,8 @@ pub(super) fn runs_csv(collected: &Collected<'_>) -> String {
             let others = [run.convergence_generation, run.core_seconds, run.solved_in_a_second, run.solved];
             record.extend(others.map(|value| value.to_string()));
             record.extend(triage.iter().map(cell));
+            let census = arm.censuses.get(repeat);
+            record.extend(counts.iter().map(|count| census.map(|it| (count.of)(it).to_string()).unwrap_or_default()));
             records.push(record);
         }
     }

@@ -1,7 +1,8 @@
 //! Every arm against the baseline, one table a measure: medians with their intervals, and whether they differ.
 
-use super::collect::Collected;
-use super::layout::Table;
+use super::census;
+use super::collect::{ArmRuns, Collected};
+use super::layout::{Table, grouped};
 use super::measure::Measure;
 use crate::experiments::statistics::{a12, holm, magnitude, median, median_interval, rank_sum};
 
@@ -23,25 +24,38 @@ const TRIAGED: [Measure; 2] = [Measure::DISTINCT, Measure::DISTINCT_UNLIKE];
 /// The tables.
 pub(super) fn tables(collected: &Collected<'_>) -> Vec<Table> {
     let mut tables = distinct_tables(collected);
-    tables.extend(COMPARED.iter().map(|measure| table(collected, measure)));
+    tables.extend(COMPARED.iter().map(|measure| of_measure(collected, measure)));
+    for count in census::counts(collected.campaigns) {
+        tables.push(table(collected, count.key, &count.heading, census::DIGITS, &|arm| count.values(arm)));
+    }
     tables
 }
 
 /// The tables of distinct defects; none if runs are not triaged.
 pub(super) fn distinct_tables(collected: &Collected<'_>) -> Vec<Table> {
     let triage: &[Measure] = if collected.campaigns.triages() { &TRIAGED } else { &[] };
-    triage.iter().map(|measure| table(collected, measure)).collect()
+    triage.iter().map(|measure| of_measure(collected, measure)).collect()
 }
 
-fn table(collected: &Collected<'_>, measure: &Measure) -> Table {
+fn of_measure(collected: &Collected<'_>, measure: &Measure) -> Table {
+    table(collected, measure.key, &measure.heading(), measure.digits, &|arm| arm.values(measure))
+}
+
+fn table(
+    collected: &Collected<'_>,
+    key: &str,
+    heading: &str,
+    digits: usize,
+    values_of: &dyn Fn(&ArmRuns<'_>) -> Vec<f64>,
+) -> Table {
     let baseline = collected.baseline();
-    let of_baseline = baseline.values(measure);
+    let of_baseline = values_of(baseline);
     let is_baseline = |name: &str| name == baseline.arm.name;
     let tests: Vec<_> = collected
         .arms
         .iter()
         .map(|arm| {
-            let values = arm.values(measure);
+            let values = values_of(arm);
             let test = rank_sum(&values, &of_baseline).filter(|_| !is_baseline(&arm.arm.name));
             let effect = a12(&values, &of_baseline).filter(|_| !is_baseline(&arm.arm.name));
             (arm, values, test, effect)
@@ -53,7 +67,7 @@ fn table(collected: &Collected<'_>, measure: &Measure) -> Table {
     for (arm, values, test, effect) in tests {
         let (median, interval) = (median(&values), median_interval(&values));
         let holm = test.and_then(|_| corrected.next());
-        let text = |value: Option<f64>| value.map_or_else(|| "–".to_owned(), |value| measure.text(value));
+        let text = |value: Option<f64>| value.map_or_else(|| "–".to_owned(), |value| grouped(value, digits));
         let share = |value: Option<f64>| value.map_or_else(String::new, |value| format!("{value:.3}"));
         let chance = |p: Option<f64>| match p {
             Some(p) if p < 0.001 => "<0.001".to_owned(),
@@ -63,7 +77,7 @@ fn table(collected: &Collected<'_>, measure: &Measure) -> Table {
             arm.arm.label().to_owned(),
             values.len().to_string(),
             text(median),
-            interval.map_or_else(String::new, |it| format!("{} – {}", measure.text(it.low), measure.text(it.high))),
+            interval.map_or_else(String::new, |it| format!("{} – {}", text(Some(it.low)), text(Some(it.high)))),
             test.map_or_else(String::new, |test| format!("{:.1}", test.u)),
             chance(test.map(|test| test.p)),
             chance(holm),
@@ -85,8 +99,8 @@ fn table(collected: &Collected<'_>, measure: &Measure) -> Table {
     }
     let headings = ["Method", "Runs", "Median", "95 % interval", "U", "p", "p (Holm)", "A12", "Effect"];
     Table {
-        name: format!("compare-{}", measure.key.replace('_', "-")),
-        title: format!("{} against {}", measure.heading(), baseline.arm.label()),
+        name: format!("compare-{}", key.replace('_', "-")),
+        title: format!("{heading} against {}", baseline.arm.label()),
         note:
             "Median with the 95 % percentile-bootstrap interval; two-sided Mann-Whitney U test, its p also corrected \
              for the number of arms (Holm); A12: the probability that a run of the method has the larger value \

@@ -1,6 +1,7 @@
 //! The papers' tables, ours beside theirs, as Markdown, LaTeX and CSV.
 
 mod answers;
+mod census;
 mod collect;
 mod comparison;
 mod coverage;

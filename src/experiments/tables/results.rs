@@ -1,7 +1,8 @@
 //! The paper's Table I: means over the runs of each arm, the paper's own beside them.
 
+use super::census;
 use super::collect::Collected;
-use super::layout::Table;
+use super::layout::{Table, grouped};
 use super::measure::Measure;
 use crate::experiments::PaperRow;
 use crate::experiments::statistics::mean;
@@ -40,6 +41,9 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
         "paper_mean_complexity",
     ]);
     columns.extend(own.iter().map(|measure| measure.key));
+    let counts = census::counts(campaigns);
+    headings.extend(counts.iter().map(|count| count.heading.clone()));
+    columns.extend(counts.iter().map(|count| count.key));
     let (mut rows, mut records) = (Vec::new(), Vec::new());
     for arm in &collected.arms {
         let paper = arm.arm.paper.unwrap_or_default();
@@ -47,12 +51,15 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
         let mut row = vec![arm.arm.label().to_owned(), arm.runs.len().to_string()];
         row.extend(COLUMNS.iter().zip(means).map(|(measure, mean)| cell(measure, mean, &paper)));
         row.extend(own.iter().map(|measure| cell(measure, mean(&arm.values(measure)), &paper)));
+        let counted = counts.iter().map(|count| mean(&count.values(arm)));
+        row.extend(counted.clone().map(|mean| mean.map_or_else(|| NONE.to_owned(), |it| grouped(it, census::DIGITS))));
         rows.push(row);
         let number = |value: Option<f64>| value.map(|value| value.to_string()).unwrap_or_default();
         let mut record = vec![arm.arm.name.clone(), arm.runs.len().to_string()];
         record.extend(means.map(number));
         record.extend(COLUMNS[..5].iter().map(|measure| number((measure.paper)(&paper))));
         record.extend(own.iter().map(|measure| number(mean(&arm.values(measure)))));
+        record.extend(counted.map(number));
         records.push(record);
     }
     let limit = campaigns.config(collected.baseline().arm, plan.seed).map(|config| config.limit).unwrap_or_default();
@@ -68,12 +75,13 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
              saturates: among scripts that time out it differs only by the reference's milliseconds, which are \
              noisy. All arms get the same solver time, counting only the solver runs that their search uses. Core \
              time is the total CPU time of a search, including other solver runs, repeated timings and the fuzzer's \
-             own work (RQ3).{}",
+             own work (RQ3).{}{}",
             collected.finished(),
             format_duration(limit),
             format_duration(limit * 2),
             format_duration(campaigns.measure_limit),
             if own.is_empty() { "" } else { TOLD },
+            if counts.is_empty() { "" } else { census::NOTE },
         ),
         headings,
         rows,

@@ -134,8 +134,8 @@ fn write_section(out: &mut String, name: &str, study: &Study, plots: &Plots, fol
         "solved" => write_figures(out, &plots.solved),
         "convergence" => {
             write_figures(out, &plots.convergence);
-            if !plots.population.is_empty() {
-                write_figures(out, &plots.population);
+            for figures in [&plots.causes, &plots.population].into_iter().filter(|it| !it.is_empty()) {
+                write_figures(out, figures);
             }
         }
         "scatter" => {

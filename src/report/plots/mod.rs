@@ -1,5 +1,6 @@
 //! The plots of a report, one file each: numbers of a [`Study`] → [`Figure`].
 
+mod causes;
 mod convergence;
 mod cost;
 pub(super) mod growth;
@@ -35,6 +36,8 @@ pub(super) struct Plots {
     pub(super) solved: Vec<Figure>,
     /// The search's progress.
     pub(super) convergence: Vec<Figure>,
+    /// Which causes fill the population.
+    pub(super) causes: Vec<Figure>,
     /// What population sizes change.
     pub(super) population: Vec<Figure>,
     /// Target against reference.
@@ -52,6 +55,7 @@ impl Plots {
             pareto: pareto::figures(study),
             solved: vec![solved::cdf_figure(study), solved::cactus_figure(study)],
             convergence: convergence::figures(study),
+            causes: causes::figure(study).into_iter().collect(),
             population: population::figures(study),
             scatter: vec![scatter::figure(study)],
             operators: vec![operators::figure(study)],
@@ -61,8 +65,8 @@ impl Plots {
 
     /// All of them, in order.
     pub(super) fn all(&self) -> impl Iterator<Item = &Figure> {
-        let Plots { pareto, solved, convergence, population, scatter, operators, cost } = self;
-        [pareto, solved, convergence, population, scatter, operators, cost].into_iter().flatten()
+        let Plots { pareto, solved, convergence, causes, population, scatter, operators, cost } = self;
+        [pareto, solved, convergence, causes, population, scatter, operators, cost].into_iter().flatten()
     }
 }
 

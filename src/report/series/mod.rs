@@ -3,6 +3,7 @@
 mod distribution;
 mod interval;
 mod operators;
+pub(super) mod shares;
 mod steps;
 mod thinning;
 

@@ -10,7 +10,7 @@ use crate::compat::run::config::Config;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::reports::CauseReport;
 use crate::defects::store::views::{CLUSTERS, causes_in};
-use crate::experiments::Discovery;
+use crate::experiments::{Census, Discovery};
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::{
@@ -20,6 +20,7 @@ use crate::fuzzing::record::{
     RecordedDefect, check_ladder, config_of_run, read_defects, read_environment, read_members, read_summary,
 };
 use crate::report::error::ReportError;
+use crate::report::series::shares::{Shares, shares};
 use crate::solvers::evaluate::runtime::{is_solved_as_recorded, ran_out_as_recorded};
 use crate::solvers::solver::answer::Answer;
 use crate::support::storage::{names, read_json, read_rows, version};
@@ -69,6 +70,8 @@ pub struct Run {
     pub(in crate::report) reached: Option<Reached>,
     /// The changed functions, first those that no script has reached.
     pub(in crate::report) changed: Vec<ChangedRow>,
+    /// Empty without a census.
+    pub(in crate::report) shares: Shares,
     /// All that decided it.
     pub(in crate::report) description: RunConfig,
     /// Whether its defects are those of its triage and not of `defects/`: in experiments, and in formats 1 and 2.
@@ -134,6 +137,10 @@ impl Run {
             if description.compares_work() { work_in(root, |id| wanted.contains(&id))? } else { BTreeMap::new() };
         Ok(Run {
             work,
+            shares: match Census::read(root)? {
+                Some(census) => shares(&read_rows(&root.join(names::POPULATIONS))?, &census.causes),
+                None => Shares::new(),
+            },
             blocks: read_rows(&root.join(names::BLOCKS))?,
             reached: Reached::read(root),
             changed: read_rows(&root.join(names::CHANGED))?,

@@ -58,6 +58,10 @@ pub mod names {
     pub const TRIAGE: &str = "triage";
     /// What the triage came to, in numbers, of a run of an experiment.
     pub const TRIAGED: &str = "triaged.json";
+    /// The causes of all candidates of an experiment's run.
+    pub(crate) const CENSUS: &str = "census.json";
+    /// The folder of the defect store behind that.
+    pub(crate) const CENSUS_STORE: &str = "census";
     /// The archive.
     pub const COVERAGE: &str = "coverage.csv";
     /// The archive for LCOV, and what reads its tracefiles.

@@ -6,10 +6,10 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use super::slurm::SlurmArgs;
-use super::{Which, default_folder, is_folder, specification};
+use super::{Which, default_folder, is_folder, specified};
 use crate::commands::exit::Status;
 use crate::commands::job::experiment::run::{self as job, RunRequest};
-use crate::experiments::{Adjustments, ExperimentFolder, Plan};
+use crate::experiments::{Adjustments, ExperimentFolder};
 use crate::solvers::solver::process::Interrupt;
 use crate::support::duration::parse_duration;
 use crate::support::number::positive;
@@ -79,7 +79,8 @@ impl RunArgs {
         let (root, plan) = match spec {
             Some(spec) if !is_folder(spec) || self.which.starts_built_in() => {
                 let root = out.clone().unwrap_or_else(|| default_folder(spec, scale));
-                (root, Plan::specified(&specification(spec)?, scale)?)
+                let plan = specified(spec, scale, &root)?;
+                (root, plan)
             }
             // A folder holds its plan: go on with that.
             _ => {

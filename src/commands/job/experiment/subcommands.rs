@@ -10,9 +10,10 @@ use crate::commands::job::hunt::{self, HuntRequest, SeedFiles};
 use crate::commands::job::input::read_script;
 use crate::commands::job::recorded::{check_same, load_theories, recorded};
 use crate::commands::job::solvers::provided;
-use crate::commands::job::triage::{Extent, TriageRequest, triaged};
+use crate::commands::job::triage::{Extent, TriageRequest, causes_of_run, triaged};
 use crate::defects::hunt::parameters::{FormulaParameters, MutantParameters, StormParameters};
 use crate::defects::reports::List;
+use crate::defects::store::CountedCause;
 use crate::defects::store::import::Scope;
 use crate::experiments::task::{HuntOrder, Jobs};
 use crate::fuzzing::campaign::{Extensions, Reserve};
@@ -90,6 +91,10 @@ impl Jobs for Subcommands<'_> {
             ..TriageRequest::of_run(root, &config, self.profiles)?
         };
         triaged(&request, None, self.interrupt, None)
+    }
+
+    fn causes(&self, root: &Path) -> anyhow::Result<Vec<CountedCause>> {
+        causes_of_run(root, self.profiles, self.interrupt)
     }
 
     fn hunt(&self, order: &HuntOrder<'_>) -> anyhow::Result<()> {

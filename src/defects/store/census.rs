@@ -1,0 +1,96 @@
+//! Finds the causes of all candidates of a search. Most are copies of few causes, and a triage would spend seconds on each. Here
+//! the store gets only those that stay slow when the operators of its defects are masked.
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+use super::event::Found;
+use super::examine::{Error, Examine, Work};
+use super::grouping::Cause;
+use super::masking::masked;
+use super::operators::has_named;
+use super::signature::{Operators, Signature, is_predicate};
+use super::{Plan, Store, advance};
+use crate::defects::oracle::OracleError;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::solver::process::Interrupt;
+
+/// A confirmed cause, and the individuals that have it. An individual can have several.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct CountedCause {
+    pub(crate) name: String,
+    /// Its reduced script, as the target reads it.
+    pub(crate) witness: String,
+    pub(crate) individuals: BTreeSet<u32>,
+}
+
+/// The causes of the candidates in `run`. `store` keeps what is found out, so a census that was stopped goes on.
+pub(crate) fn census(
+    run: &Store,
+    store: &mut Store,
+    examiner: &dyn Examine,
+    interrupt: &Interrupt,
+) -> Result<Vec<CountedCause>, Error> {
+    let work = Work::new(&[], f64::INFINITY, interrupt);
+    let is_slow = |script: &Script| examiner.answers_soon(script, &work).map(|answers| !answers);
+    let mut candidates: Vec<&Found> = run.entries.iter().filter(|it| it.search.is_some()).map(|it| &it.found).collect();
+    candidates.retain(|it| it.individual.as_ref().is_some_and(|it| !store.individuals.contains(it)));
+    candidates.sort_by_cached_key(|it| it.script.0.tokens());
+
+    settle(store, examiner, interrupt)?;
+    let mut copies = Vec::new();
+    for found in candidates {
+        match without(&found.script.0, &operators_of(store.defects()), &Operators::new()) {
+            Some(rest) if !is_slow(&rest)? => copies.push(found),
+            _ => {
+                store.add(found.clone());
+                settle(store, examiner, interrupt)?;
+            }
+        }
+    }
+
+    let all = operators_of(store.defects());
+    let count = |cause: &Cause| {
+        let mut scripts: Vec<&Found> = cause.members().map(|(id, _)| &store.entries[id].found).collect();
+        for own in operators_of([cause].into_iter()) {
+            for found in copies.iter().filter(|it| has_all(&it.script.0, &own)) {
+                if without(&found.script.0, &all, &own).map_or(Ok(true), |alone| is_slow(&alone))? {
+                    scripts.push(found);
+                }
+            }
+        }
+        Ok(CountedCause {
+            name: cause.key.clone().unwrap_or_default().to_string().replace('`', ""),
+            witness: store.setting().text(store.entries[cause.best].reported()),
+            individuals: scripts.iter().flat_map(|it| &it.individual).map(|(id, _)| *id).collect(),
+        })
+    };
+    store.defects().map(count).collect()
+}
+
+/// Does all steps that count defects.
+fn settle(store: &mut Store, examiner: &dyn Examine, interrupt: &Interrupt) -> Result<(), Error> {
+    let plan = Plan::of_triage(store, None, &[]);
+    while advance(store, examiner, &plan, &|_| {}, interrupt)?.is_some() {}
+    if interrupt.is_set() { Err(OracleError::Interrupted.into()) } else { Ok(()) }
+}
+
+/// The operators of each cause that masking can remove.
+fn operators_of<'a>(causes: impl Iterator<Item = &'a Cause>) -> Vec<Operators> {
+    causes.flat_map(|cause| &cause.key).flat_map(Signature::avoided).filter(|it| !it.is_empty()).collect()
+}
+
+fn has_all(script: &Script, operators: &Operators) -> bool {
+    operators.iter().all(|operator| has_named(script, operator))
+}
+
+/// The script with one operator of each cause masked, but none that is `spared`; `None` if that changes nothing.
+fn without(script: &Script, causes: &[Operators], spared: &Operators) -> Option<Script> {
+    causes.iter().fold(None, |rest, cause| {
+        let script = rest.as_ref().unwrap_or(script);
+        // A masked predicate takes its whole assertion away, with any other cause in it.
+        let operator = cause.difference(spared).min_by_key(|it| is_predicate(it));
+        operator.filter(|_| has_all(script, cause)).and_then(|operator| masked(script, operator)).or(rest)
+    })
+}

@@ -1,0 +1,129 @@
+//! Each cause's share of the population over the generations. Runs converge on different causes, which a mean would hide, so
+//! each has its own panel.
+
+use std::collections::BTreeMap;
+
+use super::WIDE;
+use crate::report::figure::canvas::{Align, Canvas, Drawing};
+use crate::report::figure::chart::{Entry, Frame, LETTER, Swatch, draw_legend};
+use crate::report::figure::palette::{Ink, SERIES_COLOURS, Stroke};
+use crate::report::figure::{Data, Figure};
+use crate::report::series::shares::Shares;
+use crate::report::study::{Arm, Run, Study};
+
+/// The runs of an arm that are drawn.
+const MOST_PANELS: usize = 5;
+/// Generations that a panel shows at most.
+const MOST_STEPS: usize = 100;
+/// The rarer causes share the last colour.
+const MOST_NAMED: usize = SERIES_COLOURS - 1;
+/// Figure units: the height of a panel, that of its row, the room left of the first panel, and that between two.
+const PANEL: f64 = 64.0;
+const ROW: f64 = 106.0;
+const LEFT: f64 = 56.0;
+const GAP: f64 = 14.0;
+const OPACITY: f64 = 0.9;
+
+/// `None` unless a run has a census.
+pub(super) fn figure(study: &Study) -> Option<Figure> {
+    let arms: Vec<&Arm> = study.arms.iter().filter(|arm| counted(arm).next().is_some()).collect();
+    (!arms.is_empty()).then(|| Figure {
+        name: "causes",
+        title: "Causes in the population",
+        caption: format!(
+            "Each panel is one of the first {MOST_PANELS} runs of a search, and a script with several causes is divided \
+             among them. The blank part has no confirmed cause: the target answers, or the reference is slow too."
+        ),
+        drawing: Ok(draw(study, &arms)),
+        data: data(&arms),
+    })
+}
+
+fn counted(arm: &Arm) -> impl Iterator<Item = &Run> {
+    arm.runs.iter().filter(|run| !run.shares.is_empty())
+}
+
+/// The names of all causes, the most common first.
+fn ranked(study: &Study) -> Vec<&str> {
+    let mut totals: BTreeMap<&str, f64> = BTreeMap::new();
+    for run in study.runs() {
+        for (name, share) in run.shares.values().flatten() {
+            *totals.entry(name).or_default() += share / run.shares.len() as f64;
+        }
+    }
+    let mut names: Vec<&str> = totals.keys().copied().collect();
+    names.sort_by(|one, other| totals[other].total_cmp(&totals[one]));
+    names
+}
+
+fn draw(study: &Study, arms: &[&Arm]) -> Drawing {
+    let (names, mut canvas) = (ranked(study), Canvas::of_width(WIDE.0));
+    let entry = |(rank, name): (usize, &&str)| Entry {
+        swatch: Swatch::Bar(Ink::Series(rank), OPACITY),
+        label: if rank < MOST_NAMED { name } else { "other causes" }.to_owned(),
+    };
+    let legend: Vec<Entry> = names.iter().take(SERIES_COLOURS).enumerate().map(entry).collect();
+    let start = draw_legend(&canvas, &legend, LEFT) + 26.0;
+    // The title of the vertical axis needs two rows.
+    canvas.height = start + ROW * arms.len().max(2) as f64;
+    let columns = arms.iter().map(|arm| counted(arm).count()).max().unwrap_or(1).min(MOST_PANELS);
+    let width = (WIDE.0 - LEFT) / columns as f64;
+    for (row, arm) in arms.iter().enumerate() {
+        let top = start + ROW * row as f64;
+        canvas.text((LEFT, top - 6.0), study.label(arm), LETTER, Align::Start, Ink::Text);
+        canvas.text((LEFT - 5.0, top + 8.0), "100", LETTER, Align::End, Ink::Muted);
+        canvas.text((LEFT - 5.0, top + PANEL), "0", LETTER, Align::End, Ink::Muted);
+        for (column, run) in counted(arm).take(columns).enumerate() {
+            let left = LEFT + width * column as f64;
+            panel(&canvas, Frame { left, top, right: left + width - GAP, bottom: top + PANEL }, &run.shares, &names);
+        }
+    }
+    let below = (f64::midpoint(LEFT, WIDE.0), start + ROW * arms.len() as f64 - 8.0);
+    canvas.text(below, "generation [1]", LETTER + 1.0, Align::Middle, Ink::Text);
+    canvas.text_upwards((16.0, canvas.height / 2.0), "share of the population [%]", LETTER + 1.0, Ink::Text);
+    canvas.finish()
+}
+
+/// Stacks the causes of one run.
+fn panel(canvas: &Canvas, Frame { left, top, right, bottom }: Frame, shares: &Shares, names: &[&str]) {
+    // From the end, so that the result set is among them.
+    let shown: Vec<_> = shares.values().rev().step_by(shares.len().div_ceil(MOST_STEPS)).rev().collect();
+    let x = |step: usize| left + (right - left) * step as f64 / shown.len() as f64;
+    let outline = |levels: &[f64]| -> Vec<_> {
+        levels.iter().enumerate().flat_map(|(step, &y)| [(x(step), y), (x(step + 1), y)]).collect()
+    };
+    let mut levels = vec![bottom; shown.len()];
+    for (rank, &name) in names.iter().enumerate().filter(|(_, name)| shown.iter().any(|it| it.contains_key(**name))) {
+        let mut corners = outline(&levels);
+        for (level, generation) in levels.iter_mut().zip(&shown) {
+            *level -= PANEL * generation.get(name).unwrap_or(&0.0) / 100.0;
+        }
+        corners.extend(outline(&levels).into_iter().rev());
+        canvas.fill(corners, Ink::Series(rank.min(MOST_NAMED)), OPACITY);
+    }
+    let border = vec![(left, top), (left, bottom), (right, bottom), (right, top), (left, top)];
+    canvas.path(border, Stroke::solid(Ink::Muted, 1.0));
+    for (generation, x, align) in
+        [(shares.keys().next(), left, Align::Start), (shares.keys().next_back(), right, Align::End)]
+    {
+        canvas.text((x, bottom + 14.0), generation.unwrap_or(&0).to_string(), LETTER, align, Ink::Muted);
+    }
+}
+
+fn data(arms: &[&Arm]) -> Data {
+    let mut data = Data::new(&["arm", "run", "generation", "cause", "percent"]);
+    for (arm, run) in arms.iter().flat_map(|arm| counted(arm).map(move |run| (arm, run))) {
+        for (generation, shares) in &run.shares {
+            for (cause, share) in shares {
+                data.push([
+                    arm.name.clone(),
+                    run.label.clone(),
+                    generation.to_string(),
+                    cause.clone(),
+                    format!("{share:.2}"),
+                ]);
+            }
+        }
+    }
+    data
+}
