@@ -21,10 +21,9 @@ use crate::fuzzing::search::Variant;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::{Cache, ProvisionError, find, known_profiles};
 use crate::support::failure::SolverUnusable;
-use crate::support::storage::names;
 
-/// A guess at the CPU time of a census, in limits of the search for each member of the result set.
-const CENSUS_LIMITS: f64 = 3.0;
+/// A guess at the CPU time of a census, as a share of the search's.
+const CENSUS_SHARE: f64 = 0.4;
 
 /// What an experiment of campaigns has besides its arms.
 #[derive(Clone, Debug, PartialEq)]
@@ -129,7 +128,7 @@ impl Kind for Campaigns {
         Ok(Arc::new(Campaigns { settings: given.or(self.settings.clone()), census, ..self.clone() }))
     }
 
-    /// A triage or a census may come where there was none.
+    /// A triage may come where there was none, and the census may change.
     fn continues(&self, plan: &Plan, earlier: &Plan) -> Result<(), String> {
         let before: &Campaigns = plan.at_same_scale(earlier)?;
         if self.measure_limit != before.measure_limit {
@@ -139,14 +138,16 @@ impl Kind for Campaigns {
             let triaged = before.triage(then);
             self.options(now, plan.seed) == before.options(then, earlier.seed)
                 && (triaged.is_none() || self.triage(now) == triaged)
-        })?;
-        if before.census.is_some() && self.census != before.census { Err("the census".into()) } else { Ok(()) }
+        })
     }
 
     fn state(&self, root: &Path, task: &Task<'_>) -> Result<TaskState, ExperimentError> {
         let mut state = TaskState::of(root, self.measure_limit, self.triage(task.arm).is_some())?;
-        if self.census.is_some() && !root.join(names::CENSUS).is_file() {
-            state.phase = state.phase.min(Phase::Triaging);
+        if let Some(census) = &self.census
+            && state.phase == Phase::Finished
+            && !census.is_done(root)?
+        {
+            state.phase = Phase::Triaging;
         }
         Ok(state)
     }
@@ -157,8 +158,7 @@ impl Kind for Campaigns {
         // A guess: the target answers half of a result set at once, and the other half not at all.
         let measurement = f64::from(config.population) / 2.0 * self.measure_limit.as_secs_f64();
         let triage = self.triage(task.arm).map(|triage| triage.allowance(search.unwrap_or(0.0)).as_secs_f64());
-        let census =
-            self.census.as_ref().map(|_| CENSUS_LIMITS * f64::from(config.population) * config.limit.as_secs_f64());
+        let census = self.census.as_ref().and(search).map(|search| CENSUS_SHARE * search);
         Ok(Estimate { search, measurement, triage: triage.unwrap_or(0.0) + census.unwrap_or(0.0) })
     }
 

@@ -21,9 +21,17 @@ pub(crate) struct CensusSettings {
     pub(crate) after: Option<SolverSpec>,
 }
 
+impl CensusSettings {
+    /// Whether the run in `root` has a census with these releases. One with others is made again.
+    pub(super) fn is_done(&self, root: &Path) -> Result<bool, RecordError> {
+        Ok(Census::read(root)?.is_some_and(|census| census.settings == *self))
+    }
+}
+
 /// `census.json` in a run directory, written when the census is over. Numbers are those of individuals.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Census {
+    pub(crate) settings: CensusSettings,
     pub(crate) causes: Vec<CountedCause>,
     pub(crate) result_set: BTreeSet<u32>,
     /// The members of the result set on which the earlier release runs out of the search's limit.

@@ -1,4 +1,4 @@
-//! The paper's searches on the paper's operators, and the variant `niches`.
+//! The paper's searches on the paper's operators, the variant `niches`, and the census of causes.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -62,4 +62,59 @@ fn niches_keeps_only_the_names_of_timeouts_and_can_be_resumed_and_replayed() {
         !traced.is_empty() && traced.iter().all(|(result, names)| result == "timeout" && (10..200).contains(names)),
         "{traced:?}"
     );
+}
+
+#[test]
+fn traces_that_differ_in_numbers_and_order_have_the_same_names() {
+    let folder = Folder::new("", &[]);
+    folder.write("one", "[mk-app] #7 x!tmp3\n[assign] #7\n");
+    folder.write("other", "[assign] #90\n[mk-app] #91 x!tmp44\n");
+    assert_eq!(folder.run("similarity one other"), "0.000000\n");
+    assert_eq!(folder.run("similarity one other --names"), "1.000000\n");
+}
+
+#[test]
+fn a_census_gives_each_script_its_causes_and_examines_no_copy() {
+    let folder = Folder::new("", &["z3str3", "cvc4", "z3str3@4.8.9"]);
+    let (substr, indexof) = (r#"(assert (= "a" (str.substr a 0 b)))"#, r#"(assert (< 0 (str.indexof c "a" 0)))"#);
+    let copy = format!("{substr}(assert (< b 90))");
+    for (id, assertions) in
+        [substr, indexof, &copy, &format!("{substr}{indexof}"), "(assert (< b 0))"].iter().enumerate()
+    {
+        let declarations = "(declare-const a String)(declare-const b Int)(declare-const c String)";
+        folder.write(&format!("seeds/{id}.smt2"), format!("(set-logic QF_S){declarations}{assertions}(check-sat)"));
+    }
+    let limit = option(limit_for("cvc4", SLOW, Duration::from_secs(1)));
+    let spec = format!(
+        "title = 'T'\nbaseline = 'a'\ncompute = ['results', 'comparison']\narm = [{{ name = 'a' }}]\n\
+         scale.workstation = {{ repeats = 1, measure-limit = '200ms' }}\n\
+         [settings]\ninstrumented = 'none'\nvariant = 'default-crowding'\nseeds = 'seeds'\npopulation = 5\n\
+         generations = 0\nlimit = '{limit}'\n"
+    );
+    folder.write("without.toml", &spec);
+    folder.write("typo.toml", format!("{spec}[census]\nbefore = 'z3str'\n"));
+    folder.write("with.toml", spec + "[census]\nbefore = 'z3str3@4.8.9'\n");
+    assert!(!folder.run("experiment run without.toml --out e").contains("Causes"));
+    assert!(!folder.command("experiment run typo.toml --out e").output().expect("a program").status.success());
+    has(&folder.run("experiment run with.toml --out e"), &["Causes kept | Causes found | Timeouts of z3str3@4.8.9"]);
+    has(&folder.read("e/tables/runs.csv"), &[",causes_kept,causes_found,timeouts_before\n", ",2,2,4\n"]);
+    assert_eq!(folder.read("e/runs/a/001/census/defects.jsonl").matches(r#"{"found":"#).count(), 2);
+    folder.run("report e");
+    has(&folder.read("e/report/plots/causes.csv"), &["a,a/001,0,str.indexof,30\n", "a,a/001,0,str.substr,50\n"]);
+    has(&folder.read("e/report/report.html"), &["2 confirmed performance defects"]);
+}
+
+#[test]
+fn a_table_that_a_release_has_begun_goes_on_with_its_settings() {
+    let folder = folder();
+    let options = "--scale smoke --instrumented none --solver-budget 200ms --out e";
+    let released = include_str!("../releases/table1-cec9afd.toml");
+    folder.write("released.toml", released);
+    folder.run(&format!("experiment run released.toml {options} --repeats 1 --arms default"));
+    has(
+        &folder.run(&format!("experiment run table1 {options} --repeats 1")),
+        &["begun with all operators", "8 of 8 runs"],
+    );
+    let plan = folder.read("e/experiment.toml");
+    assert!(!plan.contains("generator") && !plan.contains("census"), "{plan}");
 }

@@ -22,8 +22,8 @@ fn column(text: &str, name: &str) -> Vec<f64> {
 }
 
 #[test]
-fn eight_rows_with_the_papers_columns() {
-    // Whatever is missing is named here, not by eight failed runs.
+fn nine_rows_with_the_papers_columns() {
+    // Whatever is missing is named here, not by nine failed runs.
     solver("z3str3");
     solver("cvc4");
     built("z3str3-gcov@4.8.10");
@@ -37,11 +37,20 @@ fn eight_rows_with_the_papers_columns() {
     assert_eq!(code, 0, "{stderr}");
     assert!(markdown.starts_with(&stdout), "`run` prints the first table");
     let first = markdown.split("###").nth(1).expect("a table");
-    for title in ["Tot_lines", "Avg_lines", "Avg_tScore", "Num_timeout", "Avg_complexity", "Evaluations"] {
+    for title in [
+        "Tot_lines",
+        "Avg_lines",
+        "Avg_tScore",
+        "Num_timeout",
+        "Avg_complexity",
+        "Evaluations",
+        "Causes kept",
+        "Timeouts of z3str3@4.8.11",
+    ] {
         assert!(first.contains(title), "{title}: {first}");
     }
     let rows: Vec<&str> = first.lines().filter(|line| line.starts_with("| ")).skip(2).collect();
-    assert_eq!(rows.len(), 8, "{first}");
+    assert_eq!(rows.len(), 9, "{first}");
     for paper in ["(15,332.1)", "(22.88)", "(8.98)", "(13)"] {
         assert!(first.contains(paper), "the paper's {paper} stands beside ours: {first}");
     }
@@ -53,7 +62,7 @@ fn eight_rows_with_the_papers_columns() {
     let runs = read("runs.csv");
     assert!(column(&runs, "total_lines").iter().all(|&lines| lines > 10_000.0), "{runs}");
     let charged = column(&runs, "charged_seconds");
-    assert_eq!(charged.len(), 8, "{runs}");
+    assert_eq!(charged.len(), 9, "{runs}");
     for (row, seconds) in runs.lines().skip(1).zip(charged) {
         let arm = row.split(',').next().expect("an arm");
         let each = column(&read(&format!("../runs/{arm}/001/evaluations.csv")), "charged_seconds");

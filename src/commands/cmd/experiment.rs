@@ -14,7 +14,7 @@ use std::time::SystemTime;
 use anyhow::Context;
 
 use crate::commands::exit::Status;
-use crate::compat::experiments::built_in::as_released;
+use crate::compat::experiments::built_in::released_plan;
 use crate::compat::experiments::planted_folder;
 use crate::experiments::{ExperimentFolder, Plan, built_in, names};
 use crate::solvers::solver::process::Interrupt;
@@ -102,15 +102,13 @@ fn specification(spec: &Path) -> anyhow::Result<PathBuf> {
 /// The plan of a specification for the folder `root`. What a release has begun there keeps its settings.
 fn specified(spec: &Path, scale: &str, root: &Path) -> anyhow::Result<Plan> {
     let file = specification(spec)?;
-    let plan = Plan::specified(&file, scale)?;
-    let released = ExperimentFolder::read(root).ok().and_then(|stored| as_released(&file, &plan, &stored.plan));
-    if released.is_some() {
-        say!(
-            "{} keeps the settings of the release that began it; a new --out gets the paper's operators",
-            root.display()
-        );
+    if let Ok(stored) = ExperimentFolder::read(root)
+        && let Some(plan) = released_plan(&file, scale, stored.plan)?
+    {
+        say!("{} was begun with all operators, and keeps them; a new --out gets the paper's", root.display());
+        return Ok(plan);
     }
-    Ok(released.unwrap_or(plan))
+    Ok(Plan::specified(&file, scale)?)
 }
 
 impl Which {

@@ -65,7 +65,7 @@ pub struct SimilarityArgs {
 pub(crate) struct AllArgs {
     #[command(flatten)]
     released: SimilarityArgs,
-    /// Compare which names occur in the traces, whatever their digits and order, as `fuzz --variant niches` does
+    /// Compare the sets of words in the traces, without digits, as `fuzz --variant niches` does. Each word counts as a line
     #[arg(long, conflicts_with = "diff")]
     names: bool,
 }

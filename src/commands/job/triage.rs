@@ -178,7 +178,9 @@ pub(super) fn causes_of_run(
     fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
     let mut store = Store::read(&folder)?.unwrap_or_else(|| Store::new(&folder, session.setting()));
     let run = import::of_run(root, &session.setting())?;
-    census(&run, &mut store, &session, interrupt).map_err(|error| CampaignError::from(error).into_cause())
+    let causes = census(&run, &mut store, &session, interrupt).map_err(|it| CampaignError::from(it).into_cause())?;
+    views::write_triage(&store, &List::of(&store, None), &folder)?;
+    Ok(causes)
 }
 
 /// `None` if a solver has changed since the run.

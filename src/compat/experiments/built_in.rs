@@ -1,23 +1,27 @@
-//! The MulStringFuzz paper's experiments as the releases ran them: with all operators, without a census, and with fewer arms.
+//! The MulStringFuzz paper's experiments as the releases had them: with all operators, without a census, and with fewer arms.
 
 use std::path::Path;
 
 use crate::experiments::plan_file::PlanFile;
-use crate::experiments::{Arm, Plan, built_in};
+use crate::experiments::{ExperimentError, Plan, Spec, built_in};
 
-/// The arms that no release had, by experiment.
-const NEW_ARMS: [(&str, &str); 2] = [("table1", "niches"), ("overnight", "random")];
+/// The specification in `path` as it was released, if it is a built-in one that has changed since.
+pub(super) fn released_spec(path: &Path) -> Result<Option<Spec>, ExperimentError> {
+    let new_arm = match built_in::with_text_of(path) {
+        Some("table1") => Some("niches"),
+        Some("overnight") => Some("random"),
+        Some("figure5" | "figure6") => None,
+        _ => return Ok(None),
+    };
+    let mut spec = Spec::read(path)?;
+    (spec.census, spec.settings.generator) = (None, None);
+    spec.arm.retain(|arm| Some(arm.name.as_str()) != new_arm);
+    spec.title = spec.title.replace("Nine ways", "Eight ways");
+    Ok(Some(spec))
+}
 
-/// The plan that continues a release's folder with the plan `stored`, if `spec` is that experiment's file, which now gives `today`.
-pub(crate) fn as_released(spec: &Path, today: &Plan, stored: &Plan) -> Option<Plan> {
-    let name = built_in::with_text_of(spec)?;
-    let (today, stored) = (PlanFile::from(today.clone()), PlanFile::from(stored.clone()));
-    let is_same = today.reproduces == stored.reproduces && today.scale == stored.scale;
-    if !is_same || today.settings.generator.is_none() || stored.settings.generator.is_some() {
-        return None;
-    }
-    let released = today.arm.into_iter().filter(|arm| !NEW_ARMS.contains(&(name, &arm.name)));
-    let as_stored = |arm: Arm| stored.arm.iter().find(|it| it.name == arm.name).cloned().unwrap_or(arm);
-    let arm = released.map(as_stored).collect();
-    Some(PlanFile { arm, repeats: today.repeats, ..stored }.plan())
+/// The released plan of the specification in `path`, if `stored` is a plan without the paper's operators.
+pub(crate) fn released_plan(path: &Path, scale: &str, stored: Plan) -> Result<Option<Plan>, ExperimentError> {
+    let spec = released_spec(path)?.filter(|_| PlanFile::from(stored).settings.generator.is_none());
+    spec.map(|spec| spec.keys_at(scale).map(PlanFile::plan)).transpose()
 }

@@ -106,7 +106,7 @@ mod tests {
     #[test]
     fn each_released_kind_comes_back_from_its_folder_with_the_same_runs() {
         let scratch = tempfile::tempdir().unwrap();
-        for name in ["distinct", "storm", "storm-coverage"] {
+        for name in ["distinct", "table1", "storm", "storm-coverage"] {
             let plan = Spec::read(&built_in(name)).unwrap().plan("smoke").unwrap();
             let plan = Adjustments { repeats: Some(2), ..Adjustments::default() }.applied(plan).unwrap();
             ExperimentFolder::create(&scratch.path().join(name), plan.clone()).unwrap();

@@ -182,7 +182,7 @@ impl Spec {
     /// # Errors
     /// [`ExperimentError`] if it cannot be read, is not sound, or asks for a search that [`Settings`] cannot name.
     pub fn read(path: &Path) -> Result<Self, ExperimentError> {
-        let whole = engine::Spec::read(path)?;
+        let whole = super::built_in::released_spec(path)?.map_or_else(|| engine::Spec::read(path), Ok)?;
         let spec = Spec::from(whole.clone());
         if engine::Spec::from(spec.clone()) != whole {
             let reason = "this type cannot hold its variants or options: use `mulstringfuzz experiment run`".to_owned();

@@ -9,7 +9,7 @@ use super::event::Found;
 use super::examine::{Error, Examine, Work};
 use super::grouping::Cause;
 use super::masking::masked;
-use super::operators::has_named;
+use super::operators::has_all;
 use super::signature::{Operators, Signature, is_predicate};
 use super::{Plan, Store, advance};
 use crate::defects::oracle::OracleError;
@@ -50,12 +50,39 @@ pub(crate) fn census(
         }
     }
 
+    loop {
+        let causes = counted(store, &copies, &is_slow)?;
+        // Masking also removes an operator's arguments, so it cannot tell the cause of every copy.
+        let has_cause = |id: &u32| causes.iter().any(|cause| cause.individuals.contains(id));
+        let unclear: Vec<_> = copies.extract_if(.., |it| !it.individual.iter().any(|(id, _)| has_cause(id))).collect();
+        if unclear.is_empty() {
+            return Ok(causes);
+        }
+        for found in unclear {
+            store.add(found.clone());
+        }
+        settle(store, examiner, interrupt)?;
+    }
+}
+
+/// Each defect with its candidates, and with the copies that have its operators and are slow without the other defects.
+fn counted(
+    store: &Store,
+    copies: &[&Found],
+    is_slow: &dyn Fn(&Script) -> Result<bool, OracleError>,
+) -> Result<Vec<CountedCause>, Error> {
     let all = operators_of(store.defects());
     let count = |cause: &Cause| {
         let mut scripts: Vec<&Found> = cause.members().map(|(id, _)| &store.entries[id].found).collect();
-        for own in operators_of([cause].into_iter()) {
+        // A defect that needs only some of these operators cannot be masked beside them.
+        let is_separable = |own: &Operators| all.iter().filter(|other| other.is_subset(own)).count() == 1;
+        for own in operators_of([cause].into_iter()).into_iter().filter(is_separable) {
             for found in copies.iter().filter(|it| has_all(&it.script.0, &own)) {
-                if without(&found.script.0, &all, &own).map_or(Ok(true), |alone| is_slow(&alone))? {
+                let has_it = match without(&found.script.0, &all, &own) {
+                    Some(alone) => has_all(&alone, &own) && is_slow(&alone)?,
+                    None => true,
+                };
+                if has_it {
                     scripts.push(found);
                 }
             }
@@ -79,10 +106,6 @@ fn settle(store: &mut Store, examiner: &dyn Examine, interrupt: &Interrupt) -> R
 /// The operators of each cause that masking can remove.
 fn operators_of<'a>(causes: impl Iterator<Item = &'a Cause>) -> Vec<Operators> {
     causes.flat_map(|cause| &cause.key).flat_map(Signature::avoided).filter(|it| !it.is_empty()).collect()
-}
-
-fn has_all(script: &Script, operators: &Operators) -> bool {
-    operators.iter().all(|operator| has_named(script, operator))
 }
 
 /// The script with one operator of each cause masked, but none that is `spared`; `None` if that changes nothing.

@@ -2,7 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::operators::{MEMBERSHIP, applications, has_named, is_named};
+use super::operators::{MEMBERSHIP, applications, has_all, is_named};
 use super::signature::Operators;
 use crate::smt::operator::declarations::{assertion_indices, assertion_point, fresh_variable, taken_names, tidy};
 use crate::smt::smtlib::script::{Command, Script};
@@ -109,7 +109,10 @@ pub(super) fn declarations(script: &Script) -> Script {
 pub(crate) fn without_cause(script: &Script, avoided: &[Operators]) -> Option<Script> {
     avoided.iter().fold(None, |without, operators| {
         let script = without.as_ref().unwrap_or(script);
-        let has_all = operators.iter().all(|operator| has_named(script, operator));
-        operators.first().filter(|_| has_all).and_then(|operator| masked(script, operator)).or(without)
+        operators
+            .first()
+            .filter(|_| has_all(script, operators))
+            .and_then(|operator| masked(script, operator))
+            .or(without)
     })
 }

@@ -1,5 +1,7 @@
 //! The names by which causes refer to operators. Operators that solvers handle in one place have one name.
 
+use std::collections::BTreeSet;
+
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::term::{Head, TermId, Terms};
 
@@ -44,6 +46,10 @@ pub(super) fn is_named(terms: &Terms, term: TermId, name: &str) -> bool {
 
 pub(super) fn has_named(script: &Script, name: &str) -> bool {
     applications(script).any(|(term, _)| is_named(&script.terms, term, name))
+}
+
+pub(super) fn has_all(script: &Script, names: &BTreeSet<String>) -> bool {
+    names.iter().all(|name| has_named(script, name))
 }
 
 pub(super) fn applications(script: &Script) -> impl Iterator<Item = (TermId, &'static str)> {

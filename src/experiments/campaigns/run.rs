@@ -51,7 +51,7 @@ pub(super) fn run(campaigns: &Campaigns, run: &TaskRun<'_>) -> anyhow::Result<()
     if run.phase()? == Phase::Triaging
         && !run.interrupt.is_set()
         && let Some(settings) = &campaigns.census
-        && Census::read(&run.root())?.is_none()
+        && !settings.is_done(&run.root())?
     {
         progress!("counting the causes of {task}");
         census(run, settings, campaigns.config(task.arm, run.seed())?.limit).context("the census")?;
@@ -124,6 +124,7 @@ fn census(run: &TaskRun<'_>, settings: &CensusSettings, limit: Duration) -> anyh
         anyhow::Ok(slow)
     };
     let census = Census {
+        settings: settings.clone(),
         causes: run.jobs.causes(root)?,
         result_set: members.keys().copied().collect(),
         timeouts_before: timeouts(settings.before.as_ref())?,

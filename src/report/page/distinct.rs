@@ -28,6 +28,9 @@ pub(super) fn write(out: &mut String, study: &Study) -> bool {
          <code>defects/NNN</code> or <code>triage/clusters/NNN</code>.</p>",
         count(found.len(), "distinct defect")
     );
+    if study.runs().any(|run| !run.shares.is_empty()) {
+        out.push_str("<p>A census has its reports in <code>census/clusters/NNN</code>. They list only the instances that it had to examine.</p>\n");
+    }
     let stopped = study.runs().filter(|run| run.triaged.as_ref().is_some_and(|triaged| triaged.stopped.is_some()));
     let stopped: Vec<&str> = stopped.map(|run| run.label.as_str()).collect();
     if !stopped.is_empty() {

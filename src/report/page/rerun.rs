@@ -10,13 +10,14 @@ use crate::support::shell::quote;
 use crate::support::storage::names;
 
 /// Files of a run that a reader may want.
-const FILES: [&str; 13] = [
+const FILES: [&str; 14] = [
     names::CONFIG,
     names::ENVIRONMENT,
     names::EVALUATIONS,
     names::GENERATIONS,
     names::FRONT,
     names::RESULT_SET,
+    names::CENSUS,
     names::SUMMARY,
     names::COVERAGE,
     names::TRACEFILE,

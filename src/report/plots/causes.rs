@@ -31,8 +31,8 @@ pub(super) fn figure(study: &Study) -> Option<Figure> {
         name: "causes",
         title: "Causes in the population",
         caption: format!(
-            "Each panel is one of the first {MOST_PANELS} runs of a search, and a script with several causes is divided \
-             among them. The blank part has no confirmed cause: the target answers, or the reference is slow too."
+            "Each panel is a run, up to {MOST_PANELS} for each search, and a script with several causes is divided \
+             among them. The blank part is answered, is slow for the reference too, or has no confirmed cause."
         ),
         drawing: Ok(draw(study, &arms)),
         data: data(&arms),
@@ -64,8 +64,7 @@ fn draw(study: &Study, arms: &[&Arm]) -> Drawing {
     };
     let legend: Vec<Entry> = names.iter().take(SERIES_COLOURS).enumerate().map(entry).collect();
     let start = draw_legend(&canvas, &legend, LEFT) + 26.0;
-    // The title of the vertical axis needs two rows.
-    canvas.height = start + ROW * arms.len().max(2) as f64;
+    canvas.height = start + ROW * arms.len() as f64;
     let columns = arms.iter().map(|arm| counted(arm).count()).max().unwrap_or(1).min(MOST_PANELS);
     let width = (WIDE.0 - LEFT) / columns as f64;
     for (row, arm) in arms.iter().enumerate() {
@@ -80,7 +79,7 @@ fn draw(study: &Study, arms: &[&Arm]) -> Drawing {
     }
     let below = (f64::midpoint(LEFT, WIDE.0), start + ROW * arms.len() as f64 - 8.0);
     canvas.text(below, "generation [1]", LETTER + 1.0, Align::Middle, Ink::Text);
-    canvas.text_upwards((16.0, canvas.height / 2.0), "share of the population [%]", LETTER + 1.0, Ink::Text);
+    canvas.text_upwards((16.0, canvas.height / 2.0), "population [%]", LETTER + 1.0, Ink::Text);
     canvas.finish()
 }
 
@@ -120,7 +119,7 @@ fn data(arms: &[&Arm]) -> Data {
                     run.label.clone(),
                     generation.to_string(),
                     cause.clone(),
-                    format!("{share:.2}"),
+                    share.to_string(),
                 ]);
             }
         }

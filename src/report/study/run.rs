@@ -129,7 +129,7 @@ impl Run {
         // A run that goes on keeps the results of its last stop until it ends; they are not those of its evaluations.
         let summary = summary.filter(|summary| summary.evaluations == sums.count as u64);
         let is_over = summary.is_some();
-        let triage = root.join(names::TRIAGE);
+        let triage = root.join(if root.join(names::TRIAGE).is_dir() { names::TRIAGE } else { names::CENSUS_STORE });
         let triaged = Triaged::read(&triage)?;
         let has_defects = defects.iter().any(|it| it.record.state == DefectState::Confirmed);
         let counts_by_triage = triaged.is_some() && !(has_defects && root.join(names::STORE).is_file());

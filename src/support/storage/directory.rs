@@ -60,7 +60,7 @@ pub mod names {
     pub const TRIAGED: &str = "triaged.json";
     /// The causes of all candidates of an experiment's run.
     pub(crate) const CENSUS: &str = "census.json";
-    /// The folder of the defect store behind that.
+    /// The triage behind that.
     pub(crate) const CENSUS_STORE: &str = "census";
     /// The archive.
     pub const COVERAGE: &str = "coverage.csv";

@@ -274,8 +274,8 @@ pub(crate) fn read(root: &Path, name: &str) -> String {
 pub(crate) fn results(root: &Path) -> BTreeMap<String, String> {
     let tables = [names::GENERATIONS, names::FRONT, names::COVERAGE, names::EVALUATIONS, names::SUSPECT_TABLE];
     let mut results: BTreeMap<String, String> = tables.map(|name| (name.to_owned(), read(root, name))).into();
-    if let Ok(lessons) = std::fs::read_to_string(root.join(names::KNOWN)) {
-        results.insert(names::KNOWN.to_owned(), lessons);
+    for name in [names::KNOWN, "populations.csv"] {
+        results.extend(std::fs::read_to_string(root.join(name)).map(|text| (name.to_owned(), text)));
     }
     for folder in [names::POPULATION, names::SUSPECTS] {
         for entry in std::fs::read_dir(root.join(folder)).expect("a folder of the run") {

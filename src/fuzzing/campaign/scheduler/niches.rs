@@ -1,4 +1,4 @@
-//! NSGA-II within niches of timeouts, by the names in their traces.
+//! Niches of timeouts, by the names in their traces, and NSGA-II for all other scripts.
 
 use super::{Contest, Crowded, Nsga2, Scheduler, ranked};
 use crate::fuzzing::campaign::error::CampaignError;
@@ -11,7 +11,7 @@ use crate::fuzzing::search::nsga2::Ranked;
 use crate::support::random::FuzzRng;
 
 /// The population has a niche of timeouts for so many members.
-const MEMBERS_PER_NICHE: usize = 4;
+const MEMBERS_PER_NICHE: usize = 8;
 
 #[derive(Debug)]
 pub(in crate::fuzzing::campaign) struct Niches;
@@ -30,15 +30,15 @@ impl Scheduler for Niches {
         let (traced, store): (Vec<&Known>, _) = (slow.iter().map(|&it| known(it)).collect(), recorder.traces());
         let log = setup.source.log(recorder);
         state.similarities.know(&traced, log, setup.pool, setup.similarity, |lost| retrace(setup, store, lost))?;
+        let similarity = |one: usize, other: usize| state.similarities.of(known(one), known(other));
         // The record has Eq. 3 and the lengths, but not the traces of earlier generations.
         let lacking = |script: usize, founder: usize| {
             let [ours, theirs] = [script, founder].map(|it| known(it).trace_lines.unwrap_or(0));
-            let common = state.similarities.of(known(script), known(founder)) * (ours + theirs) as f64 / 2.0;
+            let common = similarity(script, founder) * (ours + theirs) as f64 / 2.0;
             theirs.saturating_sub(common.round() as u64)
         };
         let size = setup.config.population as usize;
-        let mut all = niches::divide(&slow, size.div_ceil(MEMBERS_PER_NICHE), lacking);
-        all.push(others);
-        Ok(ranked(&points, &niches::survivors(&all, &points, size)))
+        let all = niches::divide(&slow, size.div_ceil(MEMBERS_PER_NICHE), lacking);
+        Ok(ranked(&points, &niches::survivors(&all, similarity, &others, &points, size)))
     }
 }
