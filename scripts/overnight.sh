@@ -8,12 +8,14 @@
 #   scripts/overnight.sh causes            counts the causes in each result set
 #   scripts/overnight.sh long ARM [LIMIT]  runs three timeouts of the arm's first result set for LIMIT (default 2400s)
 #
+# EXPERIMENT=NAME-SCALE selects runs/NAME-SCALE and results/NAME instead.
 # MULSTRINGFUZZ names the program; the default is a release build.
 set -euo pipefail
 shopt -s nullglob
 cd "$(dirname "$0")/.."
-experiment=runs/overnight-workstation
-results=results/overnight
+name=${EXPERIMENT:-overnight-workstation}
+experiment=runs/$name
+results=results/${name%-*}
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 
@@ -62,7 +64,7 @@ restore() {
 
 # Prints a number that grows while the archive's run is measured and triaged.
 progress() {
-    { tar -xzOf "$1" ./result_set.csv ./triaged.json 2>/dev/null || true; } | wc -l
+    { tar -xzOf "$1" ./result_set.csv ./triaged.json ./census.json 2>/dev/null || true; } | wc -l
 }
 
 store() {
@@ -70,8 +72,8 @@ store() {
     for run in $runs; do
         copy=$scratch/$run archive=$results/runs/$run.tar.gz
         mkdir -p "$copy" "$(dirname "$archive")"
-        # Only a search that goes on needs the observations, which are tens of megabytes.
-        tar -c -C "$experiment/runs/$run" --exclude={./observations,./checkpoint,./coverage.info,./log.jsonl,./report} . | tar -x -C "$copy"
+        # Only a search that goes on needs the observations, which are tens of megabytes. No table needs the lists of lines.
+        tar -c -C "$experiment/runs/$run" --exclude={./observations,./checkpoint,./coverage.info,./coverage.csv,./log.jsonl,./report} . | tar -x -C "$copy"
         # The paths and dates of the programs hold on this machine only.
         sed -i -E 's|"/[^"]*/([^"/]*)"|"\1"|; s|("modified_at": )[0-9]+|\1null|; /"command"/{n; s/".*"/"mulstringfuzz"/}' "$copy/environment.json"
         # Equal runs give equal bytes, so that git keeps each once.
