@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks with cargo-semver-checks that programs written against the library of a release still compile (docs/releases.md).
+# Checks with cargo-semver-checks that programs written against the library of a release still compile (docs/reference/releases.md).
 #
 #   scripts/api.sh [COMMIT]    default: the last release
 #

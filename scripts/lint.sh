@@ -38,8 +38,8 @@ for file in "${cpp[@]}"; do
     g++ -O2 -Wall -Wextra -Werror -c "$file" -o "$scratch/object"
 done
 if actionlint=$(scripts/tool.sh actionlint); then
-    "$actionlint" docs/nightly.yml
+    "$actionlint" docs/guides/nightly.yml
 else
-    echo "lint.sh: docs/nightly.yml is not checked: install actionlint or micromamba"
+    echo "lint.sh: docs/guides/nightly.yml is not checked: install actionlint or micromamba"
 fi
 echo "lint.sh: ${#shell[@]} shell, ${#python[@]} Python and $((${#c[@]} + ${#cpp[@]})) C or C++ files are clean"

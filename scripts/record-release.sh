@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Records what a release offers and stores, for the tests of the two release promises (docs/releases.md):
+# Records what a release offers and stores, for the tests of the two release promises (docs/reference/releases.md):
 #
 #   scripts/record-release.sh COMMIT PROGRAM    PROGRAM is built from COMMIT; writes tests/releases/COMMIT.tar.zst
 #

@@ -1,4 +1,4 @@
-//! The library items of release 7ab8eb1 that the program no longer needs. `docs/releases.md` lists those that conflict with
+//! The library items of release 7ab8eb1 that the program no longer needs. `docs/reference/releases.md` lists those that conflict with
 //! a later release.
 
 mod figure;

@@ -92,7 +92,7 @@ fn calls(block: &str) -> Vec<Vec<String>> {
 
 /// The calls of our program in the nightly workflow.
 fn workflow_calls() -> (PathBuf, String) {
-    let path = root().join("docs/nightly.yml");
+    let path = root().join("docs/guides/nightly.yml");
     let text = fs::read_to_string(&path).expect("the workflow").replace("\\\n", " ");
     let lines: Vec<&str> = text.lines().filter(|line| line.trim_start().starts_with(PROGRAM)).collect();
     assert!(!lines.is_empty());

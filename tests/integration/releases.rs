@@ -1,4 +1,4 @@
-//! The two promises to users (`docs/releases.md`): programs written against a release keep working, and what a release stored
+//! The two promises to users (`docs/reference/releases.md`): programs written against a release keep working, and what a release stored
 //! opens whole. `tests/releases/COMMIT.tar.zst` holds what `tests/releases/scenario.sh` left when it ran that release.
 
 mod format_4;

@@ -10,7 +10,7 @@ use super::file::write_atomically;
 
 /// The file that holds the number.
 pub(crate) const FILE: &str = "format";
-/// The format that this program writes. `docs/releases.md` lists all.
+/// The format that this program writes. `docs/reference/releases.md` lists all.
 const CURRENT: u32 = 5;
 
 /// Refuses a folder of a format that this program does not know. Anything without a version passes.

@@ -14,7 +14,7 @@ use super::{Left, RELEASES, files, fixtures};
 type Interface = BTreeSet<String>;
 
 /// What the first release offered and the second replaced, so that no program can offer both: the beginnings of such lines, each
-/// with the words by which `docs/releases.md` gives its upgrade step.
+/// with the words by which `docs/reference/releases.md` gives its upgrade step.
 const REPLACED: [(&str, &str); 3] = [
     ("key TRIAGE/triage.json []", "`triage.json`"),
     ("key printed/triage.json []", "`triage --json`"),
@@ -169,8 +169,8 @@ fn every_exit_code_file_key_and_column_of_a_release_is_still_there() {
 
 #[test]
 fn what_cannot_be_kept_has_an_upgrade_step() {
-    let manual = include_str!("../../../docs/releases.md");
+    let manual = include_str!("../../../docs/reference/releases.md");
     for (line, words) in REPLACED {
-        assert!(manual.contains(words), "docs/releases.md does not say what to do about {line}");
+        assert!(manual.contains(words), "docs/reference/releases.md does not say what to do about {line}");
     }
 }

@@ -15,7 +15,7 @@ impl Summary {
 /// The run in numbers. Means are over the result set, that is the final population. Times are seconds.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(remote = "Self")]
-#[expect(missing_docs, reason = "the keys are described in docs/run-directory.md, with units")]
+#[expect(missing_docs, reason = "the keys are described in docs/reference/run-directory.md, with units")]
 pub struct Summary {
     pub variant: String,
     pub seed: u64,

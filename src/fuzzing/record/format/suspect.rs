@@ -7,7 +7,7 @@ use crate::support::storage::Row;
 
 /// One suspect.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[expect(missing_docs, reason = "the columns are described in docs/run-directory.md")]
+#[expect(missing_docs, reason = "the columns are described in docs/reference/run-directory.md")]
 pub struct SuspectRow {
     pub id: u32,
     pub generation: u32,
