@@ -27,8 +27,10 @@ pub(crate) fn named(word: &Path) -> Option<&'static str> {
 
 /// The built-in experiment of which this file is a copy.
 pub(crate) fn with_text_of(path: &Path) -> Option<&'static str> {
-    let text = fs::read(path).ok()?;
-    named(FILES.files().find(|file| file.contents() == text)?.path())
+    // The length comes first, so that a pipe is not drained and a huge file is not read.
+    let length = fs::metadata(path).ok()?.len();
+    let mut as_long = FILES.files().filter(|file| file.contents().len() as u64 == length);
+    named(as_long.find(|file| fs::read(path).is_ok_and(|text| file.contents() == text))?.path())
 }
 
 /// The file of the built-in experiment `name`. The files are laid into the cache, where the plan can name its seeds for every

@@ -2,13 +2,15 @@
 //! the store gets only those that stay slow when the operators of its defects are masked.
 
 use std::collections::BTreeSet;
+use std::collections::hash_map::Entry;
 
+use rustc_hash::FxHashMap;
 use serde::{Deserialize, Serialize};
 
 use super::event::Found;
 use super::examine::{Error, Examine, Work};
 use super::grouping::Cause;
-use super::masking::masked;
+use super::masking::without_causes;
 use super::operators::has_all;
 use super::signature::{Operators, Signature, is_predicate};
 use super::{Plan, Store, advance};
@@ -33,7 +35,12 @@ pub(crate) fn census(
     interrupt: &Interrupt,
 ) -> Result<Vec<CountedCause>, Error> {
     let work = Work::new(&[], f64::INFINITY, interrupt);
-    let is_slow = |script: &Script| examiner.answers_soon(script, &work).map(|answers| !answers);
+    // Many copies are equal once they are masked, and each round asks about the same ones again.
+    let mut known = FxHashMap::default();
+    let mut is_slow = |script: &Script| match known.entry(run.setting().text(script)) {
+        Entry::Occupied(entry) => Ok(*entry.get()),
+        Entry::Vacant(entry) => Ok(*entry.insert(!examiner.answers_soon(script, &work)?)),
+    };
     let mut candidates: Vec<&Found> = run.entries.iter().filter(|it| it.search.is_some()).map(|it| &it.found).collect();
     candidates.retain(|it| it.individual.as_ref().is_some_and(|it| !store.individuals.contains(it)));
     candidates.sort_by_cached_key(|it| it.script.0.tokens());
@@ -51,7 +58,7 @@ pub(crate) fn census(
     }
 
     loop {
-        let causes = counted(store, &copies, &is_slow)?;
+        let causes = counted(store, &copies, &mut is_slow)?;
         // Masking also removes an operator's arguments, so it cannot tell the cause of every copy.
         let has_cause = |id: &u32| causes.iter().any(|cause| cause.individuals.contains(id));
         let unclear: Vec<_> = copies.extract_if(.., |it| !it.individual.iter().any(|(id, _)| has_cause(id))).collect();
@@ -69,7 +76,7 @@ pub(crate) fn census(
 fn counted(
     store: &Store,
     copies: &[&Found],
-    is_slow: &dyn Fn(&Script) -> Result<bool, OracleError>,
+    is_slow: &mut dyn FnMut(&Script) -> Result<bool, OracleError>,
 ) -> Result<Vec<CountedCause>, Error> {
     let all = operators_of(store.defects());
     let count = |cause: &Cause| {
@@ -110,10 +117,6 @@ fn operators_of<'a>(causes: impl Iterator<Item = &'a Cause>) -> Vec<Operators> {
 
 /// The script with one operator of each cause masked, but none that is `spared`; `None` if that changes nothing.
 fn without(script: &Script, causes: &[Operators], spared: &Operators) -> Option<Script> {
-    causes.iter().fold(None, |rest, cause| {
-        let script = rest.as_ref().unwrap_or(script);
-        // A masked predicate takes its whole assertion away, with any other cause in it.
-        let operator = cause.difference(spared).min_by_key(|it| is_predicate(it));
-        operator.filter(|_| has_all(script, cause)).and_then(|operator| masked(script, operator)).or(rest)
-    })
+    // A masked predicate takes its whole assertion away, with any other cause in it.
+    without_causes(script, causes, |cause| cause.difference(spared).min_by_key(|it| is_predicate(it)).cloned())
 }

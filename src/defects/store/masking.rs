@@ -107,12 +107,18 @@ pub(super) fn declarations(script: &Script) -> Script {
 
 /// The script with one operator masked of each set that it has whole; `None` if it has none.
 pub(crate) fn without_cause(script: &Script, avoided: &[Operators]) -> Option<Script> {
-    avoided.iter().fold(None, |without, operators| {
+    without_causes(script, avoided, |operators| operators.first().cloned())
+}
+
+/// The same, where `chosen` says which operator of a set is masked, if any.
+pub(super) fn without_causes(
+    script: &Script,
+    causes: &[Operators],
+    chosen: impl Fn(&Operators) -> Option<String>,
+) -> Option<Script> {
+    causes.iter().fold(None, |without, operators| {
         let script = without.as_ref().unwrap_or(script);
-        operators
-            .first()
-            .filter(|_| has_all(script, operators))
-            .and_then(|operator| masked(script, operator))
-            .or(without)
+        let operator = chosen(operators).filter(|_| has_all(script, operators));
+        operator.and_then(|operator| masked(script, &operator)).or(without)
     })
 }
