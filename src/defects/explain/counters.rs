@@ -83,6 +83,7 @@ pub(super) fn ignored_limit(
     if !runs_out(&script, PATIENCE)? {
         return Ok(None);
     }
+    // A solver that is slow even without the query is still reading the script, and does not ignore its limit.
     script.commands.retain(|it| !it.is_query());
     Ok((!runs_out(&script, PATIENCE / 4)?).then_some(command))
 }

@@ -25,8 +25,7 @@ use crate::solvers::solver::process::Interrupt;
 /// How much is asked of a confirmation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct ConfirmSettings {
-    /// CPU time in which the target must fail to answer; the reference must answer within a tenth of it. The paper
-    /// takes 2,400 s.
+    /// CPU time in which the target must fail to answer. The paper takes 2,400 s.
     pub confirm_limit: Duration,
     /// CPU time of each run of the seed profile: the limit of the search.
     pub search_limit: Duration,
@@ -120,7 +119,7 @@ impl Confirmed {
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
 pub enum Reason {
-    /// The reference did not solve the script within a tenth of the confirm limit.
+    /// The reference did not solve the script within its limit, which is usually a tenth of the search limit.
     #[error("the reference is not quick: {0}")]
     ReferenceNotQuick(Answer),
     /// Nobody could verify the reference's answer.

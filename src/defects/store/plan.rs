@@ -7,11 +7,13 @@ use crate::defects::reports::expenses::Purpose;
 /// While a search runs, candidates of new causes may take this share of the solver time.
 const NEW_CAUSES: f64 = 0.75;
 /// A candidate that resembles k causes is reduced while reductions take less than this share, divided by the root of 1 + k.
+/// Between two releases, one change shows in many forms, which would otherwise take all the time.
 const ALIKE: f64 = 0.5;
 /// Doubtful attributions are checked while learning takes less than this share, and all others below the second.
 const DOUBTFUL: f64 = 0.6;
 const SPARE: f64 = 0.1;
 /// A reduction pauses after so many limits, or this share of what is left of the budget.
+/// It continues once the other causes are confirmed, so that one hard script does not keep them waiting.
 const REDUCTION_LIMITS: f64 = 15.0;
 const REDUCTION_SHARE: f64 = 0.6;
 

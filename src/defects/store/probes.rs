@@ -34,6 +34,7 @@ pub(crate) const MOST_PROBES: u32 = 18;
 /// Probes of one operator that wait for later generations.
 const MOST_WAITING: usize = 48;
 /// Comparing fresh scripts may take so many CPU seconds, and then this share of the search.
+/// The time for the listed scripts counts towards both.
 const FIRST_SECONDS: f64 = 20.0;
 const SHARE: f64 = 0.03;
 /// It takes these before any share applies.

@@ -54,6 +54,7 @@ const SHORT_SHARE: u32 = 4;
 const SHORTEST_SHORT: Duration = Duration::from_millis(125);
 /// CPU time for which a witness is sampled. It does not depend on the limit, so that stacks of different runs compare.
 const SAMPLED: Duration = Duration::from_millis(250);
+/// Random seeds of a first confirmation, which should be quick. Spare time extends it to the whole profile.
 const FIRST_SEEDS: u32 = 4;
 /// Limits that a pattern, or the reduction of a small script, may take against another version.
 const ENOUGH_LIMITS: f64 = 4.0;

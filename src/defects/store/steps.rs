@@ -11,6 +11,7 @@ use crate::solvers::solver::process::Interrupt;
 use crate::support::isolate::isolated;
 
 /// What can be done with a candidate, the most useful first.
+/// The [`Plan`] allows only some steps, and `next` postpones narrowing that has taken long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Step {
     /// Confirms a cause by one witness.
