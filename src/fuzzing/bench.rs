@@ -26,7 +26,7 @@ use crate::support::failure::SolverUnusable;
 use crate::support::note;
 use crate::support::random::rng_for;
 
-/// Scripts on which the ladder is calibrated. They are the same for every seed.
+/// Scripts on which the ladder is calibrated. They are the same for every random seed.
 const CALIBRATION_SCRIPTS: u32 = 18;
 /// A guided search takes one part in so many of the small scripts that `diverse` takes.
 const GUIDED_SMALL_ONE_IN: u32 = 4;

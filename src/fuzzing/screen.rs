@@ -27,7 +27,8 @@ use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::{Breakpoints, Interrupt, Pause};
 
-/// The references are asked about one of so many quick answers that our evaluator cannot check.
+/// The references are asked about one of so many quick answers that our evaluator cannot check. Asking about all would
+/// double the cost of most scripts.
 const SAMPLED_ONE_IN: u128 = 16;
 /// The references have their long limit while runs without an answer took at most one part in so many of all solver time.
 const WASTE_ONE_IN: u64 = 8;
@@ -214,7 +215,8 @@ fn share_of_breakpoints(run: &TargetRun) -> f64 {
     run.blocks.len() as f64 * BREAKPOINT_SECONDS / run.timed.cpu_seconds
 }
 
-/// Whether a run may have crashed, become a candidate, or passed the `first` limit only because of its breakpoints.
+/// Whether a run may have crashed, become a candidate, or passed the `first` limit only because of its breakpoints. A
+/// candidate is repeated at a smaller share of their time than other scripts, because it would be taken for a defect.
 fn may_be_disturbed(run: &TargetRun, reference_answers: bool, first: Duration) -> bool {
     match run.timed.answer {
         Answer::Crash(_) => true,

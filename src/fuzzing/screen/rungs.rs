@@ -14,7 +14,7 @@ use crate::solvers::evaluate::EvaluateError;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
 
-/// The last limit is the run's divided by this. `docs/reference/speed.md` says how well that predicts the whole limit.
+/// The last limit is the run's divided by this. `results/speed/README.md` says how well that predicts the whole limit.
 const LAST_SHARE: u32 = 8;
 /// The shortest last limit, unless the run's is shorter.
 const SHORTEST_LAST: Duration = Duration::from_millis(125);

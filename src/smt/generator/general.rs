@@ -29,7 +29,7 @@ use parts::Part;
 
 /// Features that are drawn for one script, at most. Our reader refuses a few that solvers take, such as some lambdas.
 const ATTEMPTS: usize = 16;
-/// Scripts with the same features among which one is chosen.
+/// Scripts with the same features among which one is chosen, because most random scripts are trivial.
 const CHOICES: usize = 8;
 /// Examples of each operator. They differ in their sorts, and in the operators of their arguments.
 const EXAMPLES: usize = 8;

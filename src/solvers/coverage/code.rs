@@ -46,7 +46,7 @@ struct Text<'a> {
 }
 
 impl Code {
-    /// The file that has most of a solver, and its code.
+    /// The file that has most of a solver, and its code. It is not cached, because reading it takes only seconds.
     pub(crate) fn of(solver: &Solver, interrupt: &Interrupt) -> anyhow::Result<(PathBuf, Code)> {
         let file = solver.code_file(interrupt);
         let code = std::fs::read(&file).map_err(anyhow::Error::from).and_then(|bytes| Code::read(&bytes));

@@ -129,6 +129,7 @@ fn compete(all: &mut [Relative], parent: usize, offspring: usize) {
     for it in family {
         all[it].fruitless = match (winners.contains(&it), it == parent) {
             (true, true) => fruitless,
+            // A better child inherits half of the count, so a line that seldom improves still ends.
             (true, false) => fruitless / 2,
             (false, _) => MOST_FRUITLESS,
         };

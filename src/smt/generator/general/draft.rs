@@ -7,7 +7,8 @@ use super::vocabulary::{Use, Vocabulary};
 use crate::smt::smtlib::sort::Sort;
 use crate::support::random::{FuzzRng, between, chance, pick};
 
-/// A script has a few operators. Their number doubles again and again with this probability, up to the second number.
+/// A script has two to seven operators. Their number doubles again and again with this probability, up to the second
+/// number.
 const DOUBLING: f64 = 0.2;
 const LARGEST: u32 = 96;
 

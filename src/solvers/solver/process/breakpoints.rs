@@ -10,7 +10,8 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use nix::sys::memfd::{MFdFlags, memfd_create};
 
-/// A block is rare, and has a breakpoint, until so many scripts have reached it.
+/// A block is rare, and has a breakpoint, until so many scripts have reached it. A simpler script can take it over
+/// until then, and afterwards it costs no more time.
 pub(crate) const RARE: u8 = 4;
 /// The file in a child's folder with the addresses that it has hit.
 const HITS: &str = "blocks.hit";
