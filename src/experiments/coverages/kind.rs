@@ -64,6 +64,7 @@ impl Kind for Coverages {
         // Only a run that has begun knows how many seeds there are. The paper's sample is the guess until then.
         let seeds = if state.measured.1 > 0 { state.measured.1 } else { config.sample.unwrap_or(PAPER_SAMPLE) };
         let mutants = task.arm.strategy.and_then(StrategyName::way).map_or(1, |_| config.mutants);
+        // A guess: most scripts are decided early, so the mean solver run takes a tenth of the limit.
         let measurement = seeds as f64 * f64::from(mutants) * config.limit.as_secs_f64() / 10.0;
         Ok(Estimate { search: Some(0.0), measurement, triage: 0.0 })
     }

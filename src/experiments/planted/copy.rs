@@ -19,7 +19,8 @@ use crate::support::failure::NotWritten;
 use crate::support::random::rng_for;
 use crate::support::storage::{read_json, write_atomically};
 
-/// Scripts on which a planted copy must not contradict the original, and the limit of each.
+/// Scripts on which a planted copy must not contradict the original, and the limit of each. A plant may only cost
+/// time: one that changes answers is no cause of slowness.
 const CHECKS: u32 = 40;
 const CHECK_LIMIT: Duration = Duration::from_millis(100);
 
