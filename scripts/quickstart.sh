@@ -67,7 +67,7 @@ background=
 
 step "4 of 5: the paper's engine, with coverage and traces"
 # At the paper's limit of 5 s and population of 40, these minutes would hold one generation.
-printf 'variant = "default"\nlimit = "1s"\nobserve-limit = "500ms"\npopulation = 20\n' >>"$settings"
+printf 'variant = "paper"\nlimit = "1s"\nobserve-limit = "500ms"\npopulation = 20\n' >>"$settings"
 "$program" fuzz --config "$settings" --known "$name-first" --out "$name" "$@"
 
 step "5 of 5: the report"

@@ -6,6 +6,7 @@ use super::hunts::HuntSettings;
 use super::triage::TriageSettings;
 use crate::defects::hunt::choices::StrategyName;
 use crate::fuzzing::config::RunOptions;
+use crate::fuzzing::search::Variant;
 
 /// The numbers that a paper prints for an arm; keys of campaigns are those of `summary.json`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -109,7 +110,8 @@ impl Arm {
 
     /// How tables call it.
     pub(crate) fn label(&self) -> &str {
-        self.label.as_deref().unwrap_or(&self.name)
+        let named_by_variant = self.settings.variant.filter(|variant| variant.name() == self.name);
+        self.label.as_deref().or(named_by_variant.map(Variant::label)).unwrap_or(&self.name)
     }
 }
 

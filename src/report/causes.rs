@@ -1,5 +1,7 @@
 //! The defects of all runs of a study, each cause once.
 
+use std::path::PathBuf;
+
 use super::study::{Distinct, Run, Study};
 use crate::defects::reports::CauseReport;
 use crate::defects::store::{OfRun, Signature, across_runs};
@@ -12,6 +14,8 @@ pub(super) struct Reported<'a> {
     pub(super) run: &'a Run,
     pub(super) number: usize,
     pub(super) script: &'a str,
+    /// Where its report is.
+    pub(super) folder: PathBuf,
     /// Its row in the run's triage, if there was one.
     pub(super) triaged: Option<&'a Distinct>,
     /// `None` in a run of format 1 or 2.
@@ -37,6 +41,7 @@ pub(super) fn unconfirmed(study: &Study) -> impl Iterator<Item = Reported<'_>> {
             run,
             number: it.number,
             script: &it.instance,
+            folder: cluster(run, it),
             triaged: Some(it),
             cause: None,
             key: None,
@@ -44,21 +49,27 @@ pub(super) fn unconfirmed(study: &Study) -> impl Iterator<Item = Reported<'_>> {
     })
 }
 
+fn cluster(run: &Run, defect: &Distinct) -> PathBuf {
+    run.clusters.join(format!("{:03}", defect.number))
+}
+
 fn of_run(run: &Run) -> Vec<Reported<'_>> {
     let listed: Vec<&Distinct> = run.triaged.iter().flat_map(|it| &it.defects).filter(|it| it.is_confirmed()).collect();
-    let reported = |number: usize, script| {
+    let reported = |number: usize, script, folder| {
         let cause = run.causes.get(&number);
         let key = cause
             .map(Signature::from)
             .or_else(|| Some(Signature::of(&parse(script, "", &ParseOptions::default()).ok()?).key()));
-        Reported { run, number, script, triaged: listed.iter().find(|it| it.number == number).copied(), cause, key }
+        let triaged = listed.iter().find(|it| it.number == number).copied();
+        Reported { run, number, script, folder, triaged, cause, key }
     };
     if run.counts_by_triage {
-        return listed.iter().map(|it| reported(it.number, &it.instance)).collect();
+        return listed.iter().map(|it| reported(it.number, &it.instance, cluster(run, it))).collect();
     }
     let folders = run.defects.iter().filter(|it| it.record.state == DefectState::Confirmed);
-    let mut defects: Vec<_> =
-        folders.map(|it| reported(it.record.number as usize, it.reduced.as_ref().unwrap_or(&it.instance))).collect();
+    let mut defects: Vec<_> = folders
+        .map(|it| reported(it.record.number as usize, it.reduced.as_ref().unwrap_or(&it.instance), it.folder.clone()))
+        .collect();
     defects.sort_by_key(|defect| listed.iter().position(|it| it.number == defect.number).unwrap_or(usize::MAX));
     defects
 }

@@ -8,6 +8,7 @@ pub(crate) mod junit;
 pub mod figure;
 mod page;
 mod plots;
+mod releases;
 pub mod series;
 pub mod study;
 

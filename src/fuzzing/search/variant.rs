@@ -77,6 +77,11 @@ impl Variant {
         NAMES.iter().find(|(variant, _)| *variant == self).expect("every variant has a name").1
     }
 
+    /// The name that people read. The recorded name of the paper's search would say that it is the default.
+    pub(crate) fn label(self) -> &'static str {
+        if self == Variant::Paper { "paper" } else { self.name() }
+    }
+
     /// Whether it is `work`, or `work` without one part.
     pub(crate) fn is_work(self) -> bool {
         use Variant::{Work, WorkNoComplexity, WorkNoCoverage, WorkNoCrowding, WorkNoDifference, WorkNoProbes};

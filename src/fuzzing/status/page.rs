@@ -9,6 +9,7 @@ use serde::Serialize;
 use super::{Fuzzing, Hunting, Kind, Newest, Phase, Standing, find};
 use crate::defects::store::views::causes_in;
 use crate::defects::store::{OfRun, across_runs};
+use crate::fuzzing::search::Variant;
 use crate::support::duration::format_duration;
 use crate::support::number::{counted, tallied};
 use crate::support::shell::quote;
@@ -107,7 +108,8 @@ fn block(standing: &Standing) -> String {
 }
 
 fn fuzzing(run: &Fuzzing, elapsed: f64, lines: &mut Vec<String>) {
-    lines.push(format!("  {} against {}, {}, seed {}", run.target, run.reference, run.variant, run.seed));
+    let variant = run.variant.parse().map_or(run.variant.as_str(), |it: Variant| it.label());
+    lines.push(format!("  {} against {}, {variant}, seed {}", run.target, run.reference, run.seed));
     let mut done = vec![
         format!("generation {}", run.generations),
         format!("{}{}", tallied(run.evaluations, "evaluation"), rate(run.evaluations, elapsed)),

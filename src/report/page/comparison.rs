@@ -26,8 +26,10 @@ pub(super) fn write(out: &mut String, study: &Study) -> Result<(), ReportError> 
         };
         for (index, table) in tables.iter().enumerate() {
             let (tag, title) = if index == 0 { ("div", "h3") } else { ("details class=\"fold\"", "summary") };
-            let _ = writeln!(out, "<{tag}><{title}>{}</{title}><p>{}</p>", escape(&table.title), escape(&table.note));
+            let _ = writeln!(out, "<{tag}><{title}>{}</{title}>", escape(&table.title));
             write_table(out, table);
+            let _ =
+                writeln!(out, "<details><summary>How it is measured</summary><p>{}</p></details>", escape(&table.note));
             let _ = writeln!(out, "</{}>", tag.split(' ').next().unwrap_or_default());
         }
     }

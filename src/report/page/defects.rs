@@ -1,4 +1,4 @@
-//! The table of defects and candidates, each with its instance and the commands that show it again.
+//! The table of candidates, each with its script and the commands that show it again.
 
 use std::fmt::Write;
 
@@ -35,52 +35,31 @@ const HEADINGS: [&str; 11] = [
     "lineage",
 ];
 
-/// Writes all suspicions of the runs; folded if they have been triaged, since then the distinct ones stand above.
-pub(super) fn write(out: &mut String, study: &Study, folded: bool) {
-    if folded {
-        out.push_str("<details class=\"fold\"><summary>All candidates and defects as they were found</summary>\n");
-    }
-    write_all(out, study, folded);
-    if folded {
-        out.push_str("</details>\n");
-    }
-}
-
-fn write_all(out: &mut String, study: &Study, triaged: bool) {
-    let _ = writeln!(
-        out,
-        "<p>A <em>candidate</em> is an instance that the target could not answer within the search limit while the \
-         reference answered within a tenth of it; a <em>defect</em> is a candidate that was confirmed at a higher limit and \
-         with a verified answer. The most severe come first: confirmed ones, then by the ratio of times (a lower bound, \u{2265}, where the target ran \
-         out of time), then the simplest. Times are CPU time at the highest limit at which the instance was run. Click a column to sort by \
-         it; the whole list is in <a href=\"plots/defects.csv\">defects.csv</a>.</p>"
+/// Writes all candidates of the runs, folded by arm.
+pub(super) fn write(out: &mut String, study: &Study) {
+    out.push_str(
+        "<p>A <em>candidate</em> is a script that the target did not answer within the limit, while the reference needed \
+         less than a tenth of it. These are the scripts as the search found them, the most severe first; \
+         <a href=\"plots/defects.csv\">defects.csv</a> has all.</p>\n",
     );
+    let triaged = study.runs().any(|run| run.triaged.is_some());
     for arm in &study.arms {
         let (found, refuted) = of_runs(&arm.runs);
         let confirmed = found.iter().filter(|one| one.is_confirmed()).count();
         let others = format!("{}, {refuted} refuted", count(found.len() - confirmed, "candidate"));
         // An experiment's triage confirms in its own folder, so "0 confirmed" would contradict the list above.
         let summary = if triaged && confirmed == 0 { others } else { format!("{confirmed} confirmed, {others}") };
-        if study.compares() {
-            let _ = writeln!(
-                out,
-                "<details class=\"fold\"><summary><b>{}</b>: {summary}</summary>",
-                escape(study.label(arm))
-            );
-        } else {
-            let _ = writeln!(out, "<p>{summary}.</p>");
-        }
+        let _ =
+            writeln!(out, "<details class=\"fold\"><summary><b>{}</b>: {summary}</summary>", escape(study.label(arm)));
         write_arm(out, arm, &found, if study.compares() { SHOWN.1 } else { SHOWN.0 });
-        if study.compares() {
-            out.push_str("</details>\n");
-        }
+        out.push_str("</details>\n");
     }
 }
 
 fn write_arm(out: &mut String, arm: &Arm, found: &[Suspicion<'_>], most: usize) {
     if found.is_empty() {
         let evaluations: usize = arm.runs.iter().map(|run| run.sums.count).sum();
-        let _ = writeln!(out, "<p class=\"missing\">No instance of {evaluations} evaluations became a candidate.</p>");
+        let _ = writeln!(out, "<p class=\"missing\">None of {evaluations} scripts became a candidate.</p>");
         return;
     }
     let (confirmed, candidates): (Vec<_>, Vec<_>) = found.iter().partition(|one| one.is_confirmed());
@@ -147,7 +126,7 @@ fn lineage(run: &Run, id: u32) -> String {
 
 /// What unfolds below a row: the instance and the commands.
 fn below(one: &Suspicion<'_>) -> String {
-    let mut out = String::from("<details><summary>instance and commands</summary>");
+    let mut out = String::from("<details><summary>script and commands</summary>");
     let record = &one.defect.record;
     if !record.reason.is_empty() && !one.is_confirmed() {
         let _ = write!(out, "<p>Not confirmed: {}.</p>", escape(&record.reason));

@@ -1,92 +1,136 @@
-//! The defects of all runs, each cause once: the reduced script first, the script as it was found folded.
+//! The defects of all runs, each cause once: the reduced script, its releases, and links to its files.
 
 use std::fmt::Write;
+use std::path::Path;
 
 use super::defects::copyable;
+use super::rerun::link_to;
 use super::smt;
-use super::table::{Cell, table};
+use crate::defects::explain::FLAME_GRAPH;
+use crate::defects::store::views::{ISSUE, REPORT};
 use crate::report::causes::{self, Reported};
 use crate::report::escape::{escape, prose};
 use crate::report::figure::scale::grouped;
 use crate::report::plots::count;
-use crate::report::study::Study;
+use crate::report::releases::Releases;
+use crate::report::study::{Distinct, Study};
 
 /// Defects that a page shows, and names of their scripts.
 const SHOWN: usize = 100;
+/// The others are folded, so that the plots follow soon.
+const UNFOLDED: usize = 3;
 
-const HEADINGS: [&str; 5] = ["defect", "run", "class", "times slower", "instances"];
+const FILES: [(&str, &str); 3] = [(REPORT, "report"), (FLAME_GRAPH, "flame graph"), (ISSUE, "issue text")];
 
-/// Writes the defects, if any run has grouped its candidates, and says whether one has.
-pub(super) fn write(out: &mut String, study: &Study) -> bool {
-    if study.runs().all(|run| run.triaged.is_none() && run.causes.is_empty()) {
-        return false;
-    }
+/// Writes the defects, the worst first. `page` is the folder of the page, to which links are relative.
+pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
     let found = causes::of(study);
-    let _ = writeln!(
-        out,
-        "<h3>Distinct defects</h3>\n<p>{}, one for each confirmed cause. Each has a report in its run's \
-         <code>defects/NNN</code> or <code>triage/clusters/NNN</code>.</p>",
-        count(found.len(), "distinct defect")
-    );
-    if study.runs().any(|run| !run.shares.is_empty()) {
-        out.push_str("<p>A census has its reports in <code>census/clusters/NNN</code>. They list only the instances that it had to examine.</p>\n");
+    let articles = |out: &mut String, causes: &[Vec<Reported<'_>>]| {
+        out.push_str("<div class=\"defects\">\n");
+        for cause in causes {
+            write_defect(out, cause, study, page);
+        }
+        out.push_str("</div>\n");
+    };
+    let folded = |out: &mut String, summary: &str, causes: &[Vec<Reported<'_>>]| {
+        if causes.is_empty() {
+            return;
+        }
+        let _ = writeln!(out, "<details class=\"fold\"><summary>{summary}</summary>");
+        if causes.len() > SHOWN {
+            let _ = writeln!(out, "<p>The first {SHOWN} are shown.</p>");
+        }
+        articles(out, &causes[..causes.len().min(SHOWN)]);
+        out.push_str("</details>\n");
+    };
+    let (worst, rest) = found.split_at(found.len().min(UNFOLDED));
+    if found.is_empty() {
+        out.push_str(
+            "<p>No slow script is confirmed. <a href=\"#candidates\">Candidates</a> lists those that seem slow.</p>\n",
+        );
+    } else {
+        articles(out, worst);
     }
+    folded(out, &format!("<b>{}</b>", count(rest.len(), "more defect")), rest);
+    let open: Vec<_> = causes::unconfirmed(study).map(|it| vec![it]).collect();
+    folded(out, &format!("Not confirmed, and not counted: {}", count(open.len(), "possible cause")), &open);
     let stopped = study.runs().filter(|run| run.triaged.as_ref().is_some_and(|triaged| triaged.stopped.is_some()));
     let stopped: Vec<&str> = stopped.map(|run| run.label.as_str()).collect();
     if !stopped.is_empty() {
-        let _ = writeln!(out, "<p>The triage was stopped early: {}.</p>", escape(&stopped.join(", ")));
+        let _ = writeln!(out, "<p class=\"quiet\">The triage was stopped early: {}.</p>", escape(&stopped.join(", ")));
     }
-    if found.len() > SHOWN {
-        let _ = writeln!(out, "<p>The first {SHOWN} are shown.</p>");
-    }
-    if !found.is_empty() {
-        table(out, &HEADINGS, found.iter().take(SHOWN).map(|cause| (cells(cause), Some(below(cause)))));
-    }
-    let open: Vec<_> = causes::unconfirmed(study).take(SHOWN).map(|it| [it]).collect();
-    if !open.is_empty() {
-        out.push_str("<h3>Not confirmed, and not counted</h3>\n");
-        table(out, &HEADINGS, open.iter().map(|cause| (cells(cause), Some(below(cause)))));
-    }
-    true
 }
 
-fn cells(cause: &[Reported<'_>]) -> Vec<Cell> {
-    let Reported { run, number, triaged, .. } = cause[0];
-    let ratio = triaged.map_or(0.0, |it| it.severity.ratio);
-    let times = if ratio > 0.0 { format!(">\u{202f}{}", grouped(ratio, 0)) } else { "\u{2013}".to_owned() };
-    let members = |it: &Reported<'_>| it.cause.map(|it| it.joined.len()).or(it.triaged.map(|it| it.members.len()));
-    vec![
-        Cell::tight(&format!("{number:03}")),
-        Cell::text(&run.label),
-        Cell::tight(triaged.map_or("confirmed", |it| it.label())),
-        Cell::number(&times, ratio),
-        Cell::count(cause.iter().map(|it| members(it).unwrap_or(1) as u64).sum()),
-    ]
-}
-
-fn below(cause: &[Reported<'_>]) -> String {
-    let mut out = String::new();
-    if let Some(cause) = cause[0].cause {
-        let stuck =
-            cause.function.as_ref().map(|name| format!(" The solver is stuck in <code>{}</code>.", escape(name)));
-        let _ = write!(out, "<p>Cause: {}.{}</p>", prose(&cause.summary), stuck.unwrap_or_default());
+/// One cause, by the first of the defects that have it.
+fn write_defect(out: &mut String, cause: &[Reported<'_>], study: &Study, page: &Path) {
+    let Some((defect, others)) = cause.split_first() else { return };
+    let name = |it: &Reported<'_>| match study.runs().count() {
+        1 => format!("{:03}", it.number),
+        _ => format!("{:03} of {}", it.number, escape(&it.run.label)),
+    };
+    let summary = defect.cause.map(|it| format!(": {}", prose(&it.summary))).unwrap_or_default();
+    let _ = write!(out, "<article><h3>{}{summary}</h3>", name(defect));
+    copyable(out, "smt", &smt::highlight(defect.script));
+    let _ = write!(out, "<p>{}</p>", facts(cause).join(" "));
+    if defect.triaged.is_none_or(Distinct::is_confirmed) {
+        write_releases(out, &Releases::of(defect));
     }
-    copyable(&mut out, "smt", &smt::highlight(cause[0].script));
-    for Reported { run, number, script, .. } in &cause[1..] {
-        let _ = write!(out, "<details><summary>also defect {number:03} of {}</summary>", escape(&run.label));
-        copyable(&mut out, "smt", &smt::highlight(script));
+    write_links(out, defect, page);
+    if !others.is_empty() {
+        let _ = write!(out, "<details><summary>{} with this cause</summary>", count(others.len(), "more defect"));
+        for other in others {
+            let _ = write!(out, "<p>Defect {}:</p>", name(other));
+            copyable(out, "smt", &smt::highlight(other.script));
+            write_links(out, other, page);
+        }
         out.push_str("</details>");
     }
-    let Some(defect) = cause[0].triaged else { return out };
-    if let Some(like) = &defect.like {
-        let _ = write!(out, "<p>Probably the same as {:03}: {}.</p>", like.number, prose(&like.because));
+    if let Some(triaged) = defect.triaged {
+        write_as_found(out, triaged);
     }
+    out.push_str("</article>\n");
+}
+
+/// Sentences in HTML.
+fn facts(cause: &[Reported<'_>]) -> Vec<String> {
+    let Reported { triaged, cause: report, .. } = cause[0];
+    let members = |it: &Reported<'_>| it.cause.map(|it| it.joined.len()).or(it.triaged.map(|it| it.members.len()));
+    let scripts: usize = cause.iter().map(|it| members(it).unwrap_or(1)).sum();
+    let stuck = report.and_then(|it| it.function.as_ref());
+    let ratio = triaged.map(|it| it.severity.ratio).filter(|ratio| *ratio > 0.0);
+    let like = triaged.and_then(|it| it.like.as_ref());
+    [
+        stuck.map(|name| format!("The target is stuck in <code>{}</code>.", escape(name))),
+        ratio.map(|ratio| format!("It takes over {} times as long as the reference.", grouped(ratio, 0))),
+        Some(format!("Seen in {}; {}.", count(scripts, "script"), triaged.map_or("confirmed", Distinct::label))),
+        like.map(|like| format!("Probably the same as {:03}: {}.", like.number, prose(&like.because))),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
+}
+
+fn write_releases(out: &mut String, Releases { affected, unaffected }: &Releases) {
+    let rest = match (affected.len(), unaffected.len()) {
+        (1, 0) => "No other release was compared.".to_owned(),
+        (_, 0) => String::new(),
+        _ => format!("<b>Not affected:</b> {}.", escape(&unaffected.join(", "))),
+    };
+    let _ = write!(out, "<p><b>Affected:</b> {}. {rest}</p>", escape(&affected.join(", ")));
+}
+
+/// Only files that exist are linked: a triage may end before it has sampled the stack.
+fn write_links(out: &mut String, defect: &Reported<'_>, page: &Path) {
+    let links = FILES.iter().filter_map(|(file, text)| link_to(page, &defect.folder, file, text));
+    let _ = write!(out, "<p>{}</p>", links.collect::<Vec<_>>().join(" \u{b7} "));
+}
+
+fn write_as_found(out: &mut String, defect: &Distinct) {
     let names: Vec<&str> = defect.members.iter().take(SHOWN).map(|member| member.name.as_str()).collect();
     let _ = write!(out, "<details><summary>as it was found</summary><p>Found as {}.</p>", escape(&names.join(", ")));
     match &defect.found {
-        Some(found) => copyable(&mut out, "smt", &smt::highlight(found)),
+        Some(found) => copyable(out, "smt", &smt::highlight(found)),
         None => out.push_str("<p class=\"missing\">Its file no longer exists.</p>"),
     }
     out.push_str("</details>");
-    out
 }

@@ -23,28 +23,26 @@ pub(super) fn distinct_wrong(study: &Study) -> Vec<&crate::defects::hunt::outcom
     wrong.filter(|it| it.shape.is_empty() || seen.insert((it.kind, &it.solvers, &it.shape))).collect()
 }
 
-/// Writes what the hunts of all runs found; nothing if no run has hunted.
+/// Writes what the hunts of all runs found; nothing if they found nothing.
 pub(super) fn write(out: &mut String, study: &Study) {
-    if study.runs().all(|run| run.findings.is_none()) {
-        return;
-    }
-    out.push_str("<h3>Wrong answers, invalid models and crashes</h3>\n");
     let found: Vec<(&Run, &Finding)> =
         study.runs().flat_map(|run| run.findings.iter().flatten().map(move |finding| (run, finding))).collect();
     if found.is_empty() {
-        out.push_str("<p>None of the potential soundness bugs that were checked after the runs was confirmed.</p>\n");
         return;
     }
     let _ = writeln!(
         out,
-        "<p>Potential soundness bugs were checked and reduced after the search: {}. <code>hunt/findings</code> in a \
-         run's directory has the evidence.</p>",
+        "<details class=\"fold\"><summary><b>Wrong answers, invalid models and crashes</b>: {}</summary>\n\
+         <p>They were checked and reduced after the search. <code>hunt/findings</code> in a run's directory has the \
+         evidence.</p>",
         count(found.len(), "finding")
     );
     let distinct = distinct_wrong(study).len();
     if distinct < found.len() {
-        let _ =
-            writeln!(out, "<p>The verdict counts {distinct}: the others are duplicates, or show no wrong result.</p>");
+        let _ = writeln!(
+            out,
+            "<p>The top of the page counts {distinct}: the others are duplicates, or show no wrong result.</p>"
+        );
     }
     if found.len() > SHOWN {
         let _ = writeln!(out, "<p>The first {SHOWN} are shown.</p>");
@@ -54,6 +52,7 @@ pub(super) fn write(out: &mut String, study: &Study) {
         &HEADINGS,
         found.into_iter().take(SHOWN).map(|(run, finding)| (cells(run, finding), Some(below(finding)))),
     );
+    out.push_str("</details>\n");
 }
 
 fn cells(run: &Run, Finding { defect, .. }: &Finding) -> Vec<Cell> {
@@ -69,7 +68,7 @@ fn cells(run: &Run, Finding { defect, .. }: &Finding) -> Vec<Cell> {
 }
 
 fn below(finding: &Finding) -> String {
-    let mut out = String::from("<details><summary>instance and evidence</summary>");
+    let mut out = String::from("<details><summary>script and evidence</summary>");
     match &finding.instance {
         Some(instance) => copyable(&mut out, "smt", &smt::highlight(instance)),
         None => out.push_str("<p class=\"missing\">Its file no longer exists.</p>"),

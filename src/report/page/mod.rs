@@ -21,7 +21,7 @@ use super::figure::scale::grouped;
 use super::figure::svg::{self, Styles};
 use super::plots::operators::{SHARES, percent};
 use super::plots::scatter::contradictions;
-use super::plots::{Plots, count};
+use super::plots::{self, Plots, count};
 use super::series::operator_yields;
 use super::study::{Run, Study};
 use table::{Cell, table};
@@ -39,15 +39,14 @@ const CONTRADICTIONS: usize = 100;
 const CONTRADICTIONS_OPEN: usize = 8;
 
 /// The sections: their names in links, and their titles.
-const SECTIONS: [(&str, &str); 9] = [
-    ("verdict", "Verdict"),
+const SECTIONS: [(&str, &str); 8] = [
     ("defects", "Defects"),
-    ("pareto", "Pareto front"),
-    ("solved", "Solving times"),
+    ("pareto", "Pareto front and solving times"),
+    ("runs", "Runs"),
     ("convergence", "Convergence"),
     ("scatter", "Target against reference"),
     ("operators", "Operators"),
-    ("evaluations", "Evaluations"),
+    ("candidates", "Candidates"),
     ("rerun", "Rerun"),
 ];
 
@@ -116,22 +115,23 @@ fn themes() -> String {
 
 fn write_section(out: &mut String, name: &str, study: &Study, plots: &Plots, folder: &Path) -> Result<(), ReportError> {
     match name {
-        "verdict" => {
-            verdict::write(out, study);
-            comparison::write(out, study)?;
-        }
         "defects" => {
-            let triaged = distinct::write(out, study);
-            if triaged {
-                findings::write(out, study);
-            }
-            defects::write(out, study, triaged);
-            if !triaged {
-                findings::write(out, study);
-            }
+            verdict::write(out, study);
+            distinct::write(out, study, folder);
+            findings::write(out, study);
         }
-        "pareto" => write_figures(out, &plots.pareto),
-        "solved" => write_figures(out, &plots.solved),
+        "pareto" => {
+            write_figures(out, &plots.leading);
+            write_note(out, &plots::solved::source(study));
+            write_figures(out, &plots.projections);
+            write_note(out, &plots::pareto::source(study));
+        }
+        "runs" => {
+            comparison::write(out, study)?;
+            verdict::write_totals(out, study);
+            write_runs(out, study);
+            write_figures(out, &plots.cost);
+        }
         "convergence" => {
             write_figures(out, &plots.convergence);
             for figures in [&plots.causes, &plots.population].into_iter().filter(|it| !it.is_empty()) {
@@ -140,19 +140,24 @@ fn write_section(out: &mut String, name: &str, study: &Study, plots: &Plots, fol
         }
         "scatter" => {
             write_figures(out, &plots.scatter);
+            write_note(out, plots::solved::given_up(study));
             write_contradictions(out, study);
         }
         "operators" => {
             write_figures(out, &plots.operators);
             write_operators(out, study);
         }
-        "evaluations" => {
-            write_figures(out, &plots.cost);
-            write_runs(out, study);
-        }
+        "candidates" => defects::write(out, study),
         _ => rerun::write(out, study, folder),
     }
     Ok(())
+}
+
+/// What holds for several plots, and would make each caption long.
+fn write_note(out: &mut String, note: &str) {
+    if !note.is_empty() {
+        let _ = writeln!(out, "<p class=\"quiet\">{}</p>", escape(note));
+    }
 }
 
 fn write_figures(out: &mut String, figures: &[Figure]) {
@@ -178,7 +183,7 @@ fn write_figures(out: &mut String, figures: &[Figure]) {
     }
     out.push_str("</div>\n");
     for reason in figures.iter().filter_map(|it| it.drawing.as_ref().err()).collect::<std::collections::BTreeSet<_>>() {
-        let _ = writeln!(out, "<p class=\"quiet\">{}</p>", escape(reason));
+        write_note(out, reason);
     }
 }
 
@@ -193,7 +198,7 @@ fn write_contradictions(out: &mut String, study: &Study) {
         out,
         "<details class=\"fold\"{open}><summary><b class=\"alarm\">{} have contradicting answers</b>: at least one \
          solver is wrong about each</summary><ul>",
-        count(found.len(), "instance")
+        count(found.len(), "script")
     );
     for one in found.iter().take(CONTRADICTIONS) {
         let _ = write!(out, "<li>{}</li>", escape(&one.words()));

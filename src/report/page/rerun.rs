@@ -43,13 +43,8 @@ pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
             run.description.seed,
             escape(state)
         );
-        let root = relative(page, &run.root);
-        out.push_str("<p>Files: ");
-        for name in FILES.iter().filter(|name| run.root.join(name).exists()) {
-            let target = link(&root.join(name).display().to_string());
-            let _ = write!(out, "<a href=\"{target}\">{name}</a> ");
-        }
-        out.push_str("</p><p>Command line:</p>");
+        let files: Vec<String> = FILES.iter().filter_map(|name| link_to(page, &run.root, name, name)).collect();
+        let _ = write!(out, "<p>Files: {} </p><p>Command line:</p>", files.join(" "));
         if let Some(environment) = &run.environment {
             let words: Vec<String> = environment.command.iter().map(|word| quote(word)).collect();
             copyable(out, "shell", &escape(&words.join(" ")));
@@ -69,6 +64,12 @@ pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
         copyable(out, "toml", &escape(whole.as_ref().unwrap_or(&run.config_text)));
         out.push_str("</details>\n");
     }
+}
+
+/// A link from the page in the folder `page` to a file in `folder`, if that exists.
+pub(super) fn link_to(page: &Path, folder: &Path, file: &str, text: &str) -> Option<String> {
+    let target = || link(&relative(page, folder).join(file).display().to_string());
+    folder.join(file).exists().then(|| format!("<a href=\"{}\">{text}</a>", target()))
 }
 
 /// The path from one folder to another; both are made absolute first. If that fails, the other as it is.

@@ -19,9 +19,27 @@ const LOW_SOLVER_SHARE: f64 = 0.8;
 /// Runs whose charged solver times differ by at most this share are comparable, whatever stopped them.
 const CHARGED_TOLERANCE: f64 = 0.05;
 
-/// Writes the strip.
+/// More warnings than these are folded, so that the defects follow soon.
+const WARNINGS_OPEN: usize = 2;
+
+/// Writes what was found in one sentence, and the warnings.
 pub(super) fn write(out: &mut String, study: &Study) {
     let _ = writeln!(out, "<p><b>{}</b></p>", escape(&sentence(study)));
+    let warnings = warnings(study);
+    if warnings.is_empty() {
+        return;
+    }
+    let open = if warnings.len() <= WARNINGS_OPEN { " open" } else { "" };
+    let summary = format!("{} {}", warnings.len(), plural(warnings.len(), "warning"));
+    let _ = write!(out, "<details{open}><summary class=\"alarm\">{summary}</summary><ul class=\"warnings\">");
+    for warning in warnings {
+        let _ = write!(out, "<li>{}</li>", escape(&warning));
+    }
+    out.push_str("</ul></details>\n");
+}
+
+/// Writes the totals, the solvers and the machine.
+pub(super) fn write_totals(out: &mut String, study: &Study) {
     out.push_str("<div class=\"cards\">");
     for (number, label, note) in numbers(study) {
         let _ = write!(
@@ -38,14 +56,6 @@ pub(super) fn write(out: &mut String, study: &Study) {
         let _ = write!(out, "<dt>{name}</dt><dd>{}</dd>", values.join("<br>"));
     }
     out.push_str("</dl>\n");
-    let warnings = warnings(study);
-    if !warnings.is_empty() {
-        out.push_str("<ul class=\"warnings\" aria-label=\"Warnings\">");
-        for warning in warnings {
-            let _ = write!(out, "<li>{}</li>", escape(&warning));
-        }
-        out.push_str("</ul>\n");
-    }
     if study.compares() {
         write_arms(out, study);
     } else {

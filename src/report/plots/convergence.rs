@@ -1,6 +1,6 @@
 //! The search's progress (the paper's Fig. 4, and the same against what it cost).
 
-use super::{HALF, WIDE, arm_stroke, line_entry, pooled};
+use super::{HALF, WIDE, arm_stroke, line_entry};
 use crate::experiments::Discovery;
 use crate::fuzzing::record::format::{BlocksRow, GenerationRow};
 use crate::report::figure::canvas::Drawing;
@@ -21,19 +21,6 @@ enum Of {
     Generation(fn(&GenerationRow) -> f64),
     /// As many as a run has.
     Run(fn(&Run) -> Steps),
-}
-
-impl Of {
-    /// When a run has a value.
-    fn told(self) -> &'static str {
-        match self {
-            Of::Generation(_) => {
-                "A run has a value from the end of each generation to the end of the next; lines are drawn where more than \
-                 half of an arm's runs have one, and never beyond a run's last generation."
-            }
-            Of::Run(_) => "Lines are drawn where more than half of an arm's runs were still running.",
-        }
-    }
 }
 
 /// A quantity that grows in a search.
@@ -63,7 +50,7 @@ const QUANTITIES: [Quantity; 5] = [
         name: "convergence-t-score",
         title: "Mean t-score of the population",
         axis: "mean t-score [s]",
-        meaning: "Eq. 1, mean over the population after selection; its maximum is twice the search limit.",
+        meaning: "The t-score grows with the target's time beyond the reference's, up to twice the limit (Eq. 1).",
         of: Of::Generation(|row| row.mean_t_score),
         by_generation: false,
         from_zero: true,
@@ -72,7 +59,7 @@ const QUANTITIES: [Quantity; 5] = [
         name: "convergence-lines",
         title: "Lines of the target covered so far",
         axis: "lines covered by the run [lines]",
-        meaning: "Lines of the target that any instance of the run executed.",
+        meaning: "Lines of the target that any script of the run executed.",
         of: Of::Generation(|row| row.total_lines as f64),
         by_generation: false,
         from_zero: false,
@@ -81,8 +68,7 @@ const QUANTITIES: [Quantity; 5] = [
         name: "convergence-hypervolume",
         title: "Hypervolume of the population",
         axis: "hypervolume [1000 lines]",
-        meaning: "The volume that the population dominates: t-score over twice the limit, times lines covered in \
-                  thousands, times 1 \u{2212} complexity \u{2044} 1000. Larger is a better front.",
+        meaning: "The volume that the population dominates in the three objectives; a larger one means a better front.",
         of: Of::Generation(|row| row.hypervolume),
         by_generation: false,
         from_zero: false,
@@ -100,8 +86,7 @@ const QUANTITIES: [Quantity; 5] = [
         name: "convergence-generations",
         title: "Mean t-score against generations",
         axis: "mean t-score [s]",
-        meaning: "As in the paper's Fig. 4: Eq. 1, mean over the population after selection. Generations of different \
-                  arms do not cost the same.",
+        meaning: "The population's mean t-score by generation, as in the paper's Fig. 4; generations differ in cost.",
         of: Of::Generation(|row| row.mean_t_score),
         by_generation: true,
         from_zero: true,
@@ -112,8 +97,7 @@ const RATE: Quantity = Quantity {
     name: "evaluations",
     title: "Evaluations against solver time",
     axis: "evaluations [count]",
-    meaning: "Instances evaluated so far; the slope is the rate. It falls when the search breeds instances that take \
-              the solvers longer, which is its purpose.",
+    meaning: "The slope is the rate of evaluations, which falls as the search breeds slower scripts.",
     of: Of::Generation(|row| row.total_evaluations as f64),
     by_generation: false,
     from_zero: true,
@@ -123,8 +107,7 @@ const DISCOVERY: Quantity = Quantity {
     name: "discovery",
     title: "Distinct confirmed defects",
     axis: "distinct confirmed defects [count]",
-    meaning: "Defects that the triage after the search deduplicated and confirmed. Each counts from the evaluation \
-         of its first instance.",
+    meaning: "Each defect that the triage confirmed counts from the evaluation of its first script.",
     of: Of::Run(|run| run.discovery.as_ref().map_or_else(Steps::new, steps_of)),
     by_generation: false,
     from_zero: true,
@@ -145,7 +128,7 @@ const REACH: [Quantity; 3] = [
 
 const fn reach(name: &'static str, title: &'static str, axis: &'static str, of: fn(&Run) -> Steps) -> Quantity {
     let meaning =
-        "Machine code that any script of the run executed. While the curve rises, a longer run would test more.";
+        "Machine code that any script of the run executed; while the curve rises, a longer run would test more.";
     Quantity { name, title, axis, meaning, of: Of::Run(of), by_generation: false, from_zero: true }
 }
 
@@ -182,7 +165,7 @@ fn figure(study: &Study, quantity: &Quantity) -> Figure {
     let repeats = study.arms.iter().map(|arm| arm.runs.len()).max().unwrap_or(0);
     let several = study.arms.iter().any(|arm| (2..4).contains(&arm.runs.len()));
     let what = match (repeats, several) {
-        (..2, _) => "One run per line",
+        (..2, _) => "Each line is one run",
         (2..4, _) => "Lines are medians over repeats, bands run from the minimum to the maximum",
         (_, false) => "Lines are medians over repeats, bands are interquartile ranges",
         (_, true) => {
@@ -194,7 +177,7 @@ fn figure(study: &Study, quantity: &Quantity) -> Figure {
     Figure {
         name: quantity.name,
         title: quantity.title,
-        caption: format!("{} {what}. {} {}.", quantity.meaning, quantity.of.told(), pooled(study)),
+        caption: format!("{} {what}.", quantity.meaning),
         drawing: if empty {
             Err("No generation is complete yet: the first is recorded when generation 0 ends.".into())
         } else {

@@ -1,6 +1,6 @@
 //! Where solver time went.
 
-use super::{WIDE, pooled};
+use super::WIDE;
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
 use crate::report::figure::chart::{Entry, LETTER, Swatch, draw_legend};
 use crate::report::figure::letters::text_width;
@@ -32,13 +32,10 @@ pub(super) fn time_figure(study: &Study) -> Figure {
     Figure {
         name: "solver-time",
         title: "Where solver time went",
-        caption: format!(
-            "CPU time of the evaluations' solver runs: the timed runs of both solvers, which Eq. 1 compares, and the \
-             observed run of the instrumented target, which counts lines and writes the trace. The observed part is \
-             what remains of an evaluation's solver time, so it includes any time that timed runs took beyond the \
-             limit. A large reference part means that many instances are hard for both. {}.",
-            pooled(study)
-        ),
+        caption:
+            "The solvers' CPU time goes into timing the target and the reference, and into observing the target's \
+                  coverage and trace. A large part for the reference means that many scripts are hard for both."
+                .to_owned(),
         drawing: if empty { Err("No solver time is recorded yet.".into()) } else { Ok(draw(study, &arms)) },
         data: data(study, &arms),
     }

@@ -28,9 +28,8 @@ pub(in crate::report) fn figure(growth: &Growth) -> Figure {
         name: "growth",
         title: "Growth of time with size",
         caption: format!(
-            "CPU time of {target} and {reference} on copies of one instance, scaled along one dimension each, both axes \
-             logarithmic. Open symbols are lower bounds: time or memory ran out (limit {} s, dotted). The dashed line marks the \
-             instance itself. Times below {LEAST} s are drawn there, and size 0 at the left edge.",
+            "CPU time of {target} and {reference} on copies of one script that are scaled along one dimension; the dashed \
+             line marks the script itself. Open symbols ran out of time or memory at the dotted limit of {} s.",
             short(*limit_seconds)
         ),
         drawing: if panels.is_empty() {

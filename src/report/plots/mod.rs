@@ -6,11 +6,11 @@ mod cost;
 pub(super) mod growth;
 pub(super) mod heat_map;
 pub(super) mod operators;
-mod pareto;
+pub(super) mod pareto;
 mod population;
 pub(super) mod releases;
 pub(super) mod scatter;
-mod solved;
+pub(super) mod solved;
 
 use super::figure::Figure;
 use super::figure::chart::{Entry, Swatch};
@@ -30,17 +30,17 @@ const LEAST: f64 = 0.001;
 /// All plots, in the order of the page.
 #[derive(Debug)]
 pub(super) struct Plots {
-    /// The Pareto front in space, and its projections.
-    pub(super) pareto: Vec<Figure>,
-    /// Distribution of solving times, and the cactus plot.
-    pub(super) solved: Vec<Figure>,
+    /// The Pareto front in space, and the distribution of solving times.
+    pub(super) leading: Vec<Figure>,
+    /// The projections of the front.
+    pub(super) projections: Vec<Figure>,
     /// The search's progress.
     pub(super) convergence: Vec<Figure>,
     /// Which causes fill the population.
     pub(super) causes: Vec<Figure>,
     /// What population sizes change.
     pub(super) population: Vec<Figure>,
-    /// Target against reference.
+    /// Target against reference: the scatter plot and the cactus plot.
     pub(super) scatter: Vec<Figure>,
     /// What operators came to.
     pub(super) operators: Vec<Figure>,
@@ -51,13 +51,14 @@ pub(super) struct Plots {
 impl Plots {
     /// Draws them.
     pub(super) fn of(study: &Study) -> Self {
+        let [in_space, projections @ ..] = pareto::figures(study);
         Plots {
-            pareto: pareto::figures(study),
-            solved: vec![solved::cdf_figure(study), solved::cactus_figure(study)],
+            leading: vec![in_space, solved::cdf_figure(study)],
+            projections: projections.into(),
             convergence: convergence::figures(study),
             causes: causes::figure(study).into_iter().collect(),
             population: population::figures(study),
-            scatter: vec![scatter::figure(study)],
+            scatter: vec![scatter::figure(study), solved::cactus_figure(study)],
             operators: vec![operators::figure(study)],
             cost: vec![cost::time_figure(study), convergence::rate_figure(study)],
         }
@@ -65,8 +66,8 @@ impl Plots {
 
     /// All of them, in order.
     pub(super) fn all(&self) -> impl Iterator<Item = &Figure> {
-        let Plots { pareto, solved, convergence, causes, population, scatter, operators, cost } = self;
-        [pareto, solved, convergence, causes, population, scatter, operators, cost].into_iter().flatten()
+        let Plots { leading, projections, convergence, causes, population, scatter, operators, cost } = self;
+        [leading, projections, convergence, causes, population, scatter, operators, cost].into_iter().flatten()
     }
 }
 
@@ -84,7 +85,7 @@ fn arm_stroke(arm: usize) -> Stroke {
     Stroke::solid(Ink::Series(arm), 2.0).dashed(dash(arm))
 }
 
-/// `3 runs of A; 3 runs of B`, the sentence that captions end with. Labels may contain commas.
+/// `3 runs of A; 3 runs of B`. Labels may contain commas.
 fn pooled(study: &Study) -> String {
     let arms: Vec<String> =
         study.arms.iter().map(|arm| format!("{} of {}", count(arm.runs.len(), "run"), study.label(arm))).collect();

@@ -1,6 +1,6 @@
 //! What each operator's offspring came to.
 
-use super::{count, marker_entry, pooled};
+use super::{count, marker_entry};
 use crate::report::figure::canvas::{Align, Canvas, Drawing, Point};
 use crate::report::figure::chart::{Entry, LETTER, draw_legend};
 use crate::report::figure::letters::text_width;
@@ -46,12 +46,9 @@ pub(super) fn figure(study: &Study) -> Figure {
         name: "operators",
         title: "Outcomes of each operator's offspring",
         caption: format!(
-            "Shares of each operator's offspring, with Wilson's 95 % intervals: valid (the target accepts it), \
-             survived (it entered the next population), beat its parents (a higher t-score than each of them), \
-             became candidate (a potential performance defect). Fresh scripts have no parents. Intervals that do not \
-             overlap show a difference between operators; wide intervals mean few offspring. {} of {}.",
-            count(evaluations, "evaluation"),
-            pooled(study)
+            "The shares of each operator's offspring that the target accepts, that enter the next population, that have a \
+             higher t-score than their parents, and that become candidates. The lines are Wilson's 95 % intervals, over {}.",
+            count(evaluations, "script")
         ),
         drawing: if rows.is_empty() {
             Err("Nothing was evaluated yet.".into())

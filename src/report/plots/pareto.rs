@@ -1,6 +1,6 @@
 //! The Pareto front (the paper's Fig. 5): in three dimensions, and its three projections.
 
-use super::{THIRD, WIDE, marker_entry, pooled};
+use super::{THIRD, WIDE, marker_entry};
 use crate::fuzzing::search::dominates;
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
@@ -11,6 +11,7 @@ use crate::report::figure::{Data, Figure};
 use crate::report::study::{Run, Study};
 
 /// A member of a front, or of a population.
+#[derive(Clone)]
 struct Point {
     arm: usize,
     run: String,
@@ -26,7 +27,7 @@ struct Point {
     work: Option<[f64; 2]>,
 }
 
-/// Which objectives all runs have measured, beside complexity.
+/// The objectives beside complexity.
 #[derive(Clone, Copy, PartialEq)]
 enum Axes {
     TimeAndLines,
@@ -37,19 +38,23 @@ enum Axes {
 }
 
 impl Axes {
+    /// Three objectives that all runs have measured, or else three that some have.
     fn of(study: &Study) -> Self {
-        let has_reward = |run: &Run| run.evaluations.iter().any(|row| row.coverage_score.is_some());
-        let mut begun = study.runs().filter(|run| !run.members.is_empty());
-        if begun.all(|run| run.evaluations.iter().any(|row| row.lines_covered.is_some())) {
-            Axes::TimeAndLines
-        } else if study.runs().all(|run| run.description.variant.follows_work() && has_reward(run)) {
-            Axes::WorkAndBlocks
-        } else if study.runs().all(|run| !run.blocks.is_empty() && has_reward(run)) {
-            Axes::TimeAndBlocks
-        } else if study.runs().all(|run| !run.work.is_empty() && !has_reward(run)) {
-            Axes::WorkAndCounters
-        } else {
-            Axes::Time
+        use Axes::{TimeAndBlocks, TimeAndLines, WorkAndBlocks, WorkAndCounters};
+        let begun = || study.runs().filter(|run| !run.members.is_empty());
+        let preferred = || [TimeAndLines, WorkAndBlocks, TimeAndBlocks, WorkAndCounters].into_iter();
+        let of_all = preferred().find(|axes| begun().all(|run| axes.are_measured_by(run)));
+        of_all.or_else(|| preferred().find(|axes| begun().any(|run| axes.are_measured_by(run)))).unwrap_or(Axes::Time)
+    }
+
+    fn are_measured_by(self, run: &Run) -> bool {
+        let has_reward = || run.evaluations.iter().any(|row| row.coverage_score.is_some());
+        match self {
+            Axes::TimeAndLines => run.evaluations.iter().any(|row| row.lines_covered.is_some()),
+            Axes::WorkAndBlocks => run.description.variant.follows_work() && has_reward(),
+            Axes::TimeAndBlocks => !run.blocks.is_empty() && has_reward(),
+            Axes::WorkAndCounters => !run.work.is_empty() && !has_reward(),
+            Axes::Time => true,
         }
     }
 
@@ -71,96 +76,88 @@ impl Axes {
     }
 }
 
-/// The four figures.
-pub(super) fn figures(study: &Study) -> Vec<Figure> {
+/// The front in space, and then its projections.
+pub(super) fn figures(study: &Study) -> [Figure; 4] {
     let measured = Axes::of(study);
-    let points = points(study, measured);
-    let data = data(study, &points, measured);
-    let figure = |name, title, caption: String, axes: Option<(usize, usize)>| Figure {
-        name,
-        title,
-        caption: if axes.is_none() { format!("{caption} {}", source(study, measured)) } else { caption },
-        drawing: match (points.first().map(|it| it.axes), axes) {
-            (None, _) => {
+    let all = points(study, measured);
+    let whole: Vec<Point> = all.iter().filter(|point| point.axes == measured).cloned().collect();
+    let data = data(study, &all, measured);
+    let by_work = measured.has_work();
+    let figure = |name, title, caption: String, axes: Option<(usize, usize)>| {
+        let has_coverage = axes != Some((0, 2));
+        let points = if has_coverage || by_work { &whole } else { &all };
+        let drawing = match axes {
+            _ if points.is_empty() => {
                 Err("No population is complete yet: a run writes its first one at the end of generation 0.".into())
             }
-            (Some(Axes::Time), None | Some((1, _) | (_, 1))) => {
-                Err("Not every run measured coverage, so the front has two objectives.".into())
+            _ if has_coverage && measured == Axes::Time => {
+                Err("No run measured coverage, so the front has two objectives.".into())
             }
-            (_, None) => Ok(in_space(study, &points)),
-            (_, Some((x, y))) => Ok(projection(study, &points, x, y)),
-        },
-        data: data.clone(),
+            None => Ok(in_space(study, points)),
+            Some((x, y)) => Ok(projection(study, points, x, y)),
+        };
+        Figure { name, title, caption, drawing, data: data.clone() }
     };
-    let by_work = measured.has_work();
-    let rest = if study.compares() { "" } else { " Small dots are the rest of the population." };
-    let flat = |what: &str| {
-        if measured == Axes::Time {
-            return format!("{what}{rest} t-score: Eq. 1; complexity: Eq. 2 without its sign.");
-        }
-        format!(
-            "{what} Members of the front may look dominated here, where the third objective is not shown.{rest} Quantities as above."
-        )
-    };
-    vec![
+    [
         figure(
             "pareto-space",
             "Pareto front in the three objectives",
             format!(
-                "Each marker is an instance that no other in its final population beats in all objectives; stems reach \
-                 down to the floor. As in the paper's Fig. 5, each objective is normalised to 0 to 1 over all points shown, \
-                 and 1 is best: {}. Markers near the far upper corner are good in everything; a wide spread \
-                 means diverse instances.",
-                ranges(&points)
+                "Each marker is a script that no other of its final population beats in all three objectives, as in the \
+                 paper's Fig. 5. Each axis is scaled so that 1 is best: {}.",
+                ranges(&whole)
             ),
             None,
         ),
         figure(
             "pareto-time-lines",
             if by_work { "Front: work against coverage" } else { "Front: time against coverage" },
-            flat("Upper right is best: slow for the target, and much of its code runs."),
+            "Upper right is best: the target is slow, and much of its code runs.".into(),
             Some((0, 1)),
         ),
         figure(
             "pareto-time-complexity",
             if by_work { "Front: work against complexity" } else { "Front: time against complexity" },
-            flat("Lower right is best: slow for the target, and small enough to read."),
+            "Lower right is best: the target is slow, and the script is small enough to read.".into(),
             Some((0, 2)),
         ),
         figure(
             "pareto-lines-complexity",
             "Front: coverage against complexity",
-            flat(
-                "Lower right is best. Points that rise to the right show that the two objectives conflict: small \
-                 instances run less code.",
-            ),
+            "Lower right is best. Points rise to the right if small scripts run less code.".into(),
             Some((1, 2)),
         ),
     ]
 }
 
-fn source(study: &Study, measured: Axes) -> String {
+/// What the objectives mean, and which runs lack one.
+pub(in crate::report) fn source(study: &Study) -> String {
+    let measured = Axes::of(study);
     let time = if measured.has_work() {
-        "Work is a solver's own count, or else its time"
+        "Work is a solver's own count of its steps, or else its time."
     } else {
-        "t-score: Eq. 1 at the search limit"
+        "The t-score grows with the target's time beyond the reference's (Eq. 1)."
     };
     let coverage = match measured {
-        Axes::TimeAndBlocks | Axes::WorkAndBlocks => {
-            "coverage reward: Algorithm 2 on the blocks that were rare when the script ran"
-        }
-        Axes::WorkAndCounters => "counters reached: the target's statistics that are not zero",
-        Axes::TimeAndLines | Axes::Time => {
-            "lines: lines of the target that ran at least once (comparable between runs, as the coverage score is not)"
-        }
+        Axes::TimeAndBlocks | Axes::WorkAndBlocks => " The coverage reward counts rarely reached code (Algorithm 2).",
+        Axes::WorkAndCounters => " Counters are the target's statistics that are not zero.",
+        Axes::TimeAndLines => " Lines are those of the target's source that a script runs.",
+        Axes::Time => "",
     };
-    format!("{time}; {coverage}; complexity: Eq. 2 without its sign. Fronts of {}.", pooled(study))
+    let lacking = study.runs().filter(|run| !run.members.is_empty() && !measured.are_measured_by(run));
+    let lacking = match lacking.map(|run| run.label.as_str()).collect::<Vec<_>>().join(", ") {
+        none if none.is_empty() => none,
+        runs => format!(" The plots with coverage leave out the runs that did not measure it this way: {runs}."),
+    };
+    format!("{time}{coverage} Complexity is a script's size, weighted by depth (Eq. 2).{lacking}")
 }
 
-fn points(study: &Study, axes: Axes) -> Vec<Point> {
+/// A run that has not measured the objectives `measured` has its front in time and complexity.
+fn points(study: &Study, measured: Axes) -> Vec<Point> {
     let mut points = Vec::new();
     for (arm, runs) in study.arms.iter().enumerate() {
         for run in &runs.runs {
+            let axes = if measured.are_measured_by(run) { measured } else { Axes::Time };
             let members: Vec<Point> = run.members.iter().filter_map(|id| member(arm, run, *id, axes)).collect();
             let front = front(run, &members);
             let kept = members.into_iter().zip(front).map(|(member, on_front)| Point { on_front, ..member });
@@ -233,9 +230,10 @@ fn tooltip(point: &Point) -> String {
     format!("{}, individual {} ({}): {}", point.run, point.id, point.result, values.join(", "))
 }
 
-fn legend(study: &Study, with_rest: bool) -> Vec<Entry> {
+fn legend(study: &Study, points: &[Point], with_rest: bool) -> Vec<Entry> {
     if study.compares() {
-        return study.arms.iter().enumerate().map(|(number, arm)| marker_entry(number, study.label(arm))).collect();
+        let shown = study.arms.iter().enumerate().filter(|(number, _)| points.iter().any(|point| point.arm == *number));
+        return shown.map(|(number, arm)| marker_entry(number, study.label(arm))).collect();
     }
     let mut entries = vec![marker_entry(0, "Pareto front")];
     if with_rest {
@@ -259,7 +257,7 @@ fn in_space(study: &Study, points: &[Point]) -> Drawing {
     });
     let [time, coverage, _] = points[0].axes.names().map(|(name, _)| format!("{name} [normalised]"));
     let titles = ["simplicity [1 = least complex]", &coverage, &time];
-    space::draw((WIDE.0, 500.0), titles, placed.collect(), &legend(study, false))
+    space::draw((WIDE.0, 500.0), titles, placed.collect(), &legend(study, points, false))
 }
 
 fn projection(study: &Study, points: &[Point], x: usize, y: usize) -> Drawing {
@@ -267,7 +265,7 @@ fn projection(study: &Study, points: &[Point], x: usize, y: usize) -> Drawing {
         let (name, unit) = points[0].axes.names()[objective];
         Axis::new(format!("{name} [{unit}]"), Scale::linear(points.iter().map(|point| point.objectives[objective])))
     };
-    let chart = Chart::new(THIRD, &axis(x), &axis(y), &legend(study, true));
+    let chart = Chart::new(THIRD, &axis(x), &axis(y), &legend(study, points, true));
     for point in points.iter().filter(|point| !point.on_front) {
         chart.canvas.dot(chart.at((point.objectives[x], point.objectives[y])), 2.0, Ink::Muted, 0.7);
     }
@@ -314,7 +312,7 @@ fn data(study: &Study, points: &[Point], measured: Axes) -> Data {
             point.result.clone(),
             work,
             counters,
-            coverage,
+            if point.axes == Axes::Time { String::new() } else { coverage },
         ];
         data.rows.push(row[..width].to_vec());
     }

@@ -1,7 +1,7 @@
 //! Timeouts and convergence time against population size, relative to the baseline (the paper's Fig. 6). Only where arms
 //! differ in their population.
 
-use super::{HALF, pooled};
+use super::HALF;
 use crate::experiments::statistics::{convergence, mean, median};
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart};
@@ -66,11 +66,9 @@ fn figure(study: &Study, quantity: &Quantity) -> Figure {
         name: quantity.name,
         title: quantity.title,
         caption: format!(
-            "{} As in the paper's Fig. 6 relative to {name}{}. The line joins medians over repeats; crosses are single \
-             runs. {}.",
+            "{} As in the paper's Fig. 6, values are relative to {name}{}; the line joins medians, and crosses are runs.",
             quantity.meaning,
             unit.map_or_else(String::new, |unit| format!(", whose median is {}", short(unit))),
-            pooled(study)
         ),
         drawing: if columns.is_empty() {
             Err(format!("There is no baseline value: {name} has no value above 0 yet."))

@@ -29,9 +29,8 @@ pub(in crate::report) fn figure(matrix: &Matrix) -> Figure {
         name: "releases",
         title: "Defects by release",
         caption: format!(
-            "Bars: the number of instances, of {}, on which the solver is bad: {bad} within {} s of CPU time, as in \
-             Fig. 6 of the TypeFuzz paper. Line: the number on which it or an earlier version is bad. The gap \
-             between line and bar is the instances that were fixed, or that this version does not decide.",
+            "A bar counts the scripts, of {}, on which a solver is bad: {bad} within {} s of CPU time. The line counts \
+             those on which it or an earlier version is bad, as in Fig. 6 of the TypeFuzz paper.",
             matrix.rows.len(),
             matrix.limit_seconds
         ),

@@ -1,6 +1,6 @@
 //! Target against reference: every evaluation, the result sets, and answers that contradict each other.
 
-use super::{LEAST, marker_entry, pooled, seconds_list};
+use super::{LEAST, marker_entry, seconds_list};
 use crate::report::figure::canvas::{Align, Drawing};
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Shape, Stroke};
@@ -32,29 +32,21 @@ pub(super) fn figure(study: &Study) -> Figure {
         let (canvas, kept) = draw(study, &points);
         if kept.points.len() < points.len() {
             thinned = format!(
-                " Of {} evaluations, {} light dots are drawn: those that lie within the same {} units of the drawing are drawn \
-                 once.",
+                ", thinned from {} to {}",
                 grouped(points.len() as f64, 0),
-                grouped(kept.points.len() as f64, 0),
-                kept.width
+                grouped(kept.points.len() as f64, 0)
             );
         }
         drawing = Ok(canvas);
     }
     let limits = seconds_list(limits(study));
-    let cut = super::solved::given_up(study);
     Figure {
         name: "scatter",
         title: "Target against reference",
         caption: format!(
-            "CPU time of {target} and {reference} on the same instance, both axes logarithmic. Light dots are all \
-             evaluations at the search limit, markers the members of the result sets (at the limit of their \
-             measurement). On the solid line both take equally long; below and to the right of it {target} is \
-             slower, by 10 and by 100 times on the dashed ones. Dotted lines are the limits ({limits}): on them a \
-             solver ran out of time. A cross means that the two answers contradict each other (sat against unsat; \
-             overlapping crosses are drawn once). Rejected instances are left out; times below {LEAST} s are drawn \
-             there.{cut}{thinned} {}.",
-            pooled(study)
+            "Each light dot is a script that the search tried{thinned}; markers are the result sets, and crosses are \
+             contradicting answers. Below the solid line {target} is slower than {reference}, by 10 and 100 times at the \
+             dashed lines, and the dotted lines are the limits ({limits})."
         ),
         drawing,
         data: data(study),

@@ -47,13 +47,12 @@ fn lack(pools: &[Pool]) -> Option<String> {
 }
 
 /// What a reader must know of the times of a search that gives scripts up early.
-pub(super) fn given_up(study: &Study) -> &'static str {
+pub(in crate::report) fn given_up(study: &Study) -> &'static str {
     if study.runs().any(|run| run.description.ladder) {
-        " The search only screened: its times may lack a solver's start, most scripts were not given to the \
-         reference, and the target ran to the full limit only where a reference answered. Runs that were stopped \
-         count as unsolved, and plots of both solvers have only the scripts that both ran."
+        "The search stops most solver runs early, and these count as unsolved. Its times may lack a solver's start, and \
+         plots of both solvers have only the scripts that both ran."
     } else if study.runs().any(|run| run.description.variant.screens()) {
-        " The search stopped the reference after an eighth of the limit, and then the target too: such runs count as unsolved, \
+        "The search stopped the reference after an eighth of the limit, and then the target too: such runs count as unsolved, \
          although more time might have been enough."
     } else {
         ""
@@ -61,11 +60,11 @@ pub(super) fn given_up(study: &Study) -> &'static str {
 }
 
 /// Where the times come from, in words.
-fn source(study: &Study, pools: &[Pool]) -> String {
+pub(in crate::report) fn source(study: &Study) -> String {
     let measured = study.runs().filter(|run| !run.result_set.is_empty()).count();
-    let limits = seconds_list(pools.iter().map(|pool| pool.limit).collect());
+    let limits = seconds_list(pools(study).iter().map(|pool| pool.limit).collect());
     let whence = if measured == 0 {
-        "times are those of the search (final populations, or the last recorded ones of unfinished runs)".to_owned()
+        "the times are those of the search".to_owned()
     } else if measured == study.runs().count() {
         "both solvers ran again on every member of the result sets".to_owned()
     } else {
@@ -77,7 +76,10 @@ fn source(study: &Study, pools: &[Pool]) -> String {
     };
     let is_cut = study.runs().any(|run| run.result_set.is_empty() && run.description.variant.screens());
     let cut = if is_cut { given_up(study) } else { "" };
-    format!("CPU time; {whence}; limit {limits}. Result sets of {}, repeats pooled.{cut}", pooled(study))
+    format!(
+        "The result sets are the final populations of {}. The limit is {limits} of CPU time, and {whence}. {cut}",
+        pooled(study)
+    )
 }
 
 fn reference_stroke(arm: usize) -> Stroke {
@@ -92,11 +94,8 @@ pub(super) fn cdf_figure(study: &Study) -> Figure {
         name: "cdf",
         title: "Distribution of the target's solving times",
         caption: format!(
-            "The share of the result set that {target} solves (answers sat or unsat) within a time, as in the paper's Fig. 3. \
-             Instances that it does not solve are not dropped: each curve ends below 1, and what is missing there is \
-             the share that {target} could not solve within the limit (dashed vertical line). A curve further to the lower right is a \
-             harder result set. {}",
-            source(study, &pools)
+            "The share of the result set that {target} answers within a given time, as in the paper's Fig. 3. A lower \
+             curve means harder scripts, and what it lacks at the dashed line is not answered within the limit."
         ),
         drawing: lack(&pools).map_or_else(|| Ok(draw_cdf(study, &pools)), Err),
         data: data(study, &pools),
@@ -148,10 +147,8 @@ pub(super) fn cactus_figure(study: &Study) -> Figure {
         name: "cactus",
         title: "Instances solved by target and reference",
         caption: format!(
-            "Cactus (quantile) plot: the n easiest instances for a solver are each solved within the time at n. Thick \
-             lines are {target}, thin lines {reference}; solvers sort the instances differently. A line that ends early leaves \
-             more unsolved, and the distance between an arm's two lines is how much slower the target is. {}",
-            source(study, &pools)
+            "A point at n gives the time within which a solver answers each of its n easiest scripts of the result set. \
+             Thick lines are {target} and thin lines {reference}; a line that ends early leaves more scripts unsolved."
         ),
         drawing: lack.map_or_else(|| Ok(draw_cactus(study, &pools)), Err),
         data: data(study, &pools),

@@ -57,7 +57,7 @@ impl Study {
                     .file_name()
                     .map_or_else(|| folder.display().to_string(), |name| name.to_string_lossy().into_owned());
                 let run = Run::read(folder, name)?;
-                let arm = run.variant().to_owned();
+                let arm = run.description.variant.name().to_owned();
                 study.add(arm, run);
             } else if folder.join(layout::PLAN).is_file() || folder.join(layout::RUNS).is_dir() {
                 study.read_experiment(folder)?;
@@ -112,15 +112,17 @@ impl Study {
 
     /// What readers see for an arm: its label in the plan, or its name if a plot could not tell it apart by that.
     pub(crate) fn label<'a>(&'a self, arm: &'a Arm) -> &'a str {
-        let planned = |arm: &'a Arm| {
+        let wanted = |arm: &'a Arm| {
             let arms = self.experiments.iter().flat_map(|experiment| &experiment.folder.plan.arms);
             let mut labels = arms.filter(|own| own.name == arm.name).map(|own| own.label().trim());
             // Arms of one name are pooled, even if their experiments label them differently.
-            labels.next().filter(|first| labels.all(|label| label == *first)).unwrap_or(&arm.name)
+            let label = labels.next().filter(|first| labels.all(|label| label == *first)).unwrap_or(&arm.name);
+            let named_by_variant = arm.runs.first().filter(|run| run.description.variant.name() == label);
+            named_by_variant.map_or(label, Run::variant)
         };
-        let label = planned(arm);
+        let label = wanted(arm);
         let is_shared =
-            self.arms.iter().any(|other| other.name != arm.name && (other.name == label || planned(other) == label));
+            self.arms.iter().any(|other| other.name != arm.name && (other.name == label || wanted(other) == label));
         let is_legible = (1..=LONGEST_LABEL).contains(&label.chars().count())
             && Letters::built_in().is_ok_and(|font| font.can_draw(label));
         if is_legible && !is_shared { label } else { &arm.name }

@@ -76,6 +76,8 @@ pub struct Run {
     pub(in crate::report) description: RunConfig,
     /// Whether its defects are those of its triage and not of `defects/`: in experiments, and in formats 1 and 2.
     pub(in crate::report) counts_by_triage: bool,
+    /// The folder in which its triage or census has a folder for each defect.
+    pub(in crate::report) clusters: PathBuf,
     /// By the number of the defect.
     pub(in crate::report) causes: std::collections::BTreeMap<usize, CauseReport>,
 }
@@ -103,7 +105,7 @@ pub struct Member {
 
 impl Run {
     pub(in crate::report) fn variant(&self) -> &str {
-        self.description.variant.name()
+        self.description.variant.label()
     }
 
     /// Reads a run directory. Another process may still work in it.
@@ -146,6 +148,7 @@ impl Run {
             changed: read_rows(&root.join(names::CHANGED))?,
             counts_by_triage,
             causes: causes_in(&if counts_by_triage { triage.join(CLUSTERS) } else { root.join(names::DEFECTS) }),
+            clusters: triage.join(CLUSTERS),
             root: root.to_owned(),
             label,
             config: description.clone().into(),

@@ -94,7 +94,7 @@ fn a_browser_shows_every_plot_without_an_error_in_both_themes() {
     let document = String::from_utf8_lossy(&load(&sorted, "", 1280, &["--dump-dom"]).stdout).into_owned();
     let rows = document.split("aria-sort=\"descending\"").nth(1).expect("a sorted table");
     let place = |arm: &str| rows.find(&format!("<td>{arm}</td>")).expect("the arm's row");
-    assert!(place("StringFuzz") < place("default"), "a second click sorts downwards");
+    assert!(place("StringFuzz") < place("paper"), "a second click sorts downwards");
     let shot = |theme: &str| {
         let picture = folder.path().join(format!("{theme}.png"));
         load(&page, &format!("?theme={theme}"), 1280, &[&format!("--screenshot={}", picture.display())]);

@@ -68,11 +68,11 @@ fn an_experiment_is_reported_with_every_plot_and_nothing_is_loaded() {
     }
     assert!(page.contains("title = &#39;&lt;b&gt;two arms&lt;/b&gt;&#39;"), "text from files is escaped");
     assert!(page.contains("<h1>&lt;b&gt;two arms"), "the plan's title is the page's");
-    for table in ["<h3>&lt;b&gt;two arms&lt;/b&gt;</h3>", "<summary>Num_timeout against default</summary>", "A12"] {
+    for table in ["<h3>&lt;b&gt;two arms&lt;/b&gt;</h3>", "<summary>Num_timeout against paper</summary>", "A12"] {
         assert!(page.contains(table), "{table}");
     }
     let place = |name: &str| page.find(&format!("<td>{name}</td>")).unwrap_or_else(|| panic!("{name}"));
-    assert!(place("StringFuzz") < place("default"), "arms come in the order of the plan");
+    assert!(place("StringFuzz") < place("paper"), "arms come in the order of the plan");
     assert!(page.contains("href=\"../runs/stringfuzz/002/evaluations.csv\""), "raw files are linked");
     assert!(page.len() < 2_000_000, "{} bytes", page.len());
 }
@@ -285,19 +285,20 @@ fn distinct_defects_come_first_reduced_and_what_was_found_is_folded() {
     let root = folder.path().join("run");
     make_run(&root, "default", 1);
     let before = report(&[&root], &root.join("report")).1;
-    assert!(!before.contains("istinct defect") && !before.contains("All candidates and defects"));
+    assert!(!before.contains("<article>") && before.contains("No slow script is confirmed."));
     add_triage(&root);
     let (_, page) = report(&[&root], &root.join("report"));
     let place = |text: &str| page.find(text).unwrap_or_else(|| panic!("{text}"));
     assert!(page.contains("has 1 confirmed performance defect;") && page.contains("<b>1</b><span>confirmed defect<"));
-    assert!(page.contains("1 distinct defect, one") && page.contains("The triage was stopped early: run."));
+    assert!(page.contains("<article><h3>001</h3>") && page.contains("The triage was stopped early: run."));
     let order = [
-        "<h3>Distinct defects</h3>",
         "small1",
         "large001",
         "Not confirmed, and",
         "small2",
-        "All candidates and defects as they were found",
+        "<figure id=\"pareto-space",
+        "<figure id=\"cdf",
+        "<table",
     ];
     assert!(order.windows(2).all(|pair| place(pair[0]) < place(pair[1])), "the reduced instance comes first");
     assert!(page.contains("Found as 001, 004.") && page.contains("Probably the same as 001: the same operators"));
@@ -306,7 +307,74 @@ fn distinct_defects_come_first_reduced_and_what_was_found_is_folded() {
     let triage = fs::read_to_string(root.join("triage/triage.json")).unwrap();
     let list: serde_json::Value = serde_json::from_str(&triage).unwrap();
     fs::write(root.join("triage/triage.json"), list["defects"].to_string()).unwrap();
-    assert!(report(&[&root], &root.join("report")).1.contains("1 distinct defect, one"), "as it once was written");
+    assert!(report(&[&root], &root.join("report")).1.contains("<article><h3>001</h3>"), "as it once was written");
+}
+
+#[test]
+fn a_defect_links_to_the_files_that_it_has_and_shows_its_releases() {
+    let folder = tempfile::tempdir().unwrap();
+    let root = folder.path().join("a run");
+    make_run(&root, "default", 1);
+    add_triage(&root);
+    let page = || report(&[&root], &root.join("report")).1;
+    assert!(!page().contains("flame graph") && page().contains("No other release was compared."));
+    let cell = |verdict| serde_json::json!({ "result": "sat", "detail": "", "seconds": 1.0, "verdict": verdict });
+    let row =
+        serde_json::json!({ "instance": "", "cells": (["answers", "unclear", "slow"].map(cell)), "regressed": true });
+    let versions = serde_json::json!({ "measure": "time", "solvers": ["z3@1", "z3@2", "z3@3"], "limit_seconds": 1.0, "rows": [row] });
+    let json = serde_json::json!({ "versions": versions }).to_string();
+    for (name, text) in [("report.md", ""), ("flamegraph.svg", ""), ("report.json", &json)] {
+        fs::write(root.join("triage/clusters/001").join(name), text).unwrap();
+    }
+    has(
+        &page(),
+        &[
+            "<a href=\"../triage/clusters/001/report.md\">report</a>",
+            "<a href=\"../triage/clusters/001/flamegraph.svg\">flame graph</a>",
+            ", z3@3. <b>Not affected:</b> z3@1.",
+        ],
+    );
+}
+
+#[test]
+fn a_caption_has_at_most_two_sentences_and_the_papers_search_is_called_paper() {
+    let folder = tempfile::tempdir().unwrap();
+    let (one, other) = (folder.path().join("one"), folder.path().join("other"));
+    make_run(&one, "default", 1);
+    make_sized_run(&other, 6, 2);
+    let third = folder.path().join("third");
+    make_run(&third, "random", 1);
+    let (written, page) = report(&[&one, &other, &third], &folder.path().join("out"));
+    let captions: Vec<&str> = page.split("<figcaption>").skip(1).filter_map(|it| it.split(" <span").next()).collect();
+    assert_eq!(captions.len(), written.drawn.len());
+    for caption in captions {
+        assert!(caption.replace("Fig. ", "").replace("Eq. ", "").split(". ").count() <= 2, "{caption}");
+    }
+    let cdf = fs::read_to_string(written.plots.join("cdf.svg")).unwrap();
+    assert!(cdf.contains(">paper") && !cdf.contains("default") && page.contains("<td>paper</td>"));
+    assert!(fs::read_to_string(written.plots.join("cdf.csv")).unwrap().contains("\ndefault,"), "programs read this");
+}
+
+#[test]
+fn a_run_with_coverage_has_its_front_in_three_objectives_beside_a_run_without() {
+    let folder = tempfile::tempdir().unwrap();
+    let (with, without) = (folder.path().join("with"), folder.path().join("without"));
+    make_run(&with, "default", 1);
+    make_run(&without, "random", 2);
+    let mut table = csv::Reader::from_path(without.join(names::EVALUATIONS)).unwrap();
+    let headings = table.headers().unwrap().clone();
+    let mut changed = csv::Writer::from_writer(Vec::new());
+    changed.write_record(&headings).unwrap();
+    for row in table.records().map(Result::unwrap) {
+        let cells = headings.iter().zip(&row).map(|(name, cell)| if name == "lines_covered" { "" } else { cell });
+        changed.write_record(cells).unwrap();
+    }
+    fs::write(without.join(names::EVALUATIONS), changed.into_inner().unwrap()).unwrap();
+    let (written, page) = report(&[&without, &with], &folder.path().join("out"));
+    let plot = |name: &str| fs::read_to_string(written.plots.join(format!("{name}.svg"))).unwrap();
+    assert!(plot("pareto-space").contains("lines covered") && !plot("pareto-space").contains("random"));
+    has(&plot("pareto-time-complexity"), &[">with, individual", ">without, individual"]);
+    has(&page, &["leave out the runs that did not measure it this way: without."]);
 }
 
 #[test]

@@ -80,7 +80,7 @@ impl Ground<'_> {
         let fragment = fragment_of(config)?;
         let generators = Generators::of(config, &fragment, general);
         let RunConfig { target, reference, variant, seed, .. } = config;
-        console.title(&format!("{target} against {reference}, {variant}, seed {seed}"));
+        console.title(&format!("{target} against {reference}, {}, seed {seed}", variant.label()));
         work(Setup {
             config,
             extensions,

@@ -1,0 +1,88 @@
+//! Which releases and builds of the target have a defect, as far as they were tried.
+
+use serde::Deserialize;
+
+use super::causes::Reported;
+use crate::defects::matrix::Matrix;
+use crate::defects::reports::CauseReport;
+use crate::defects::store::views::REPORT_JSON;
+use crate::solvers::solver::profile::SolverSpec;
+use crate::support::storage::read_json;
+
+/// Versions, or the names of builds that have none.
+#[derive(Debug, Default, PartialEq)]
+pub(super) struct Releases {
+    pub(super) affected: Vec<String>,
+    pub(super) unaffected: Vec<String>,
+}
+
+impl Releases {
+    /// From the run's two solvers, the search for the first bad version, and `triage --also`.
+    pub(super) fn of(defect: &Reported<'_>) -> Self {
+        #[derive(Deserialize)]
+        struct Report {
+            versions: Option<Matrix>,
+        }
+        let (run, mut releases) = (defect.run, Releases::default());
+        let label = |role: &str, named: &str| {
+            let recorded = run.environment.as_ref().and_then(|environment| environment.solvers.get(role));
+            let Ok(mut spec) = SolverSpec::parse(named) else { return named.to_owned() };
+            spec.version = spec.version.or_else(|| recorded?.version.parse().ok());
+            spec.to_string()
+        };
+        releases.note(&label("target", &run.description.target), true);
+        // With further references, it is open which of them has answered.
+        if run.description.has_versions() && run.description.further_references.is_empty() {
+            releases.note(&label("reference", &run.description.reference), false);
+        }
+        defect.cause.into_iter().for_each(|cause| releases.note_beginning(cause));
+        let report = read_json::<Report>(&defect.folder.join(REPORT_JSON)).ok().flatten();
+        report.and_then(|it| it.versions).iter().for_each(|matrix| releases.note_matrix(matrix));
+        releases
+    }
+
+    fn note_beginning(&mut self, cause: &CauseReport) {
+        if let Some(culprit) = &cause.culprit {
+            self.note(&culprit.first_bad, true);
+            self.note(&culprit.last_good, false);
+        }
+        if let Some(onset) = &cause.onset {
+            onset.also_bad.iter().chain([&onset.bad]).for_each(|version| self.note(version.as_str(), true));
+            onset.also_good.iter().chain([&onset.good]).for_each(|version| self.note(version.as_str(), false));
+        }
+    }
+
+    fn note_matrix(&mut self, matrix: &Matrix) {
+        for (solver, cell) in matrix.rows.iter().take(1).flat_map(|row| matrix.solvers.iter().zip(&row.cells)) {
+            if let Some(is_affected) = cell.verdict.is_bad(matrix.measure) {
+                self.note(solver, is_affected);
+            }
+        }
+    }
+
+    /// The first word on a release counts. A bare version is the same as a name with that version.
+    fn note(&mut self, release: &str, is_affected: bool) {
+        let is_same = |known: &String| {
+            known == release || known.ends_with(&format!("@{release}")) || release.ends_with(&format!("@{known}"))
+        };
+        if !self.affected.iter().chain(&self.unaffected).any(is_same) {
+            if is_affected { &mut self.affected } else { &mut self.unaffected }.push(release.to_owned());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_release_is_listed_once() {
+        let onset = r#"{"onset":{"good":"5.4.2","bad":"5.5.0","also_good":["4.16.0"],"also_bad":["4.8.10"]}}"#;
+        let mut releases = Releases::default();
+        releases.note("z3@5.5.0", true);
+        releases.note_beginning(&serde_json::from_str(onset).expect("a cause"));
+        releases.note("z3@5.4.2", false);
+        assert_eq!(releases.affected, ["z3@5.5.0", "4.8.10"]);
+        assert_eq!(releases.unaffected, ["4.16.0", "5.4.2"]);
+    }
+}
