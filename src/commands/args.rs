@@ -1,5 +1,6 @@
 //! The command line: one struct a verb, which stands beside the verb in `cmd/`, and which verb does what.
 
+mod brief;
 mod tasks;
 
 use clap::{Arg, ArgAction, ArgMatches, Command, CommandFactory, FromArgMatches, Parser, Subcommand};
@@ -35,7 +36,7 @@ const SCREENING: [&str; 5] = ["fuzz", "hunt", "reduce", "triage", "experiment"];
 #[non_exhaustive]
 pub struct CommandLine {
     /// Log more to standard error (-v: each step; -vv: every solver run)
-    #[arg(short, long, action = ArgAction::Count, global = true, help_heading = "General")]
+    #[arg(short, long, action = ArgAction::Count, global = true, help_heading = "General", hide_short_help = true)]
     pub verbose: u8,
 
     /// Show no progress: only warnings, errors and results
@@ -56,6 +57,7 @@ impl CommandLine {
             .long(EXECUTOR)
             .env(Choice::VARIABLE)
             .hide_env_values(true)
+            .hide_short_help(true)
             .global(true)
             .value_name("HOW")
             .value_parser(clap::value_parser!(Choice))
@@ -66,7 +68,9 @@ impl CommandLine {
             );
         let with_executor =
             |verb: Command| if SCREENING.contains(&verb.get_name()) { verb.arg(executor.clone()) } else { verb };
-        tasks::grouped(<Self as CommandFactory>::command().mut_subcommands(with_executor))
+        tasks::grouped(
+            <Self as CommandFactory>::command().mut_subcommands(with_executor).mut_subcommands(brief::with_brief_help),
+        )
     }
 
     /// Reads the arguments of this process.
@@ -221,7 +225,7 @@ mod tests {
     fn every_verb_has_two_examples_and_they_are_read() {
         let command = CommandLine::command();
         for verb in command.get_subcommands() {
-            let help = verb.get_after_help().map(ToString::to_string).unwrap_or_default();
+            let help = verb.get_after_long_help().map(ToString::to_string).unwrap_or_default().replace("\\\n", "");
             let mut examples = 0;
             for line in help.lines().filter(|line| !line.trim_start().starts_with('#')) {
                 let Some((_, call)) = line.split_once("mulstringfuzz ") else { continue };

@@ -198,7 +198,7 @@ impl RunConfig {
         if variant.needs_ladder() {
             ensure!(self.ladder, "--variant {variant} needs the ladder of limits: leave out --no-ladder");
             ensure!(
-                *variant != Variant::Smallest || !parts::is_scheduled(generator),
+                *variant != Variant::Smallest || !(parts::is_scheduled(generator) || generator::is_of_swarm(generator)),
                 "--generator {generator} makes all scripts itself: leave out --variant {variant}"
             );
         }

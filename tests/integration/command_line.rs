@@ -284,6 +284,29 @@ fn a_swarm_is_a_kind_whose_scripts_the_seed_decides() {
 }
 
 #[test]
+fn generate_and_fuzz_know_the_same_generators() {
+    let program = mulstringfuzz::args::CommandLine::command();
+    let verb = |name| program.find_subcommand(name).expect("a subcommand");
+    let option = verb("fuzz").get_arguments().find(|it| it.get_long() == Some("generator")).expect("the option");
+    let mut of_fuzz: Vec<String> = option.get_possible_values().iter().map(|it| it.get_name().to_owned()).collect();
+    // It makes no fresh scripts.
+    let mut kinds = vec!["seeds"];
+    kinds.extend(verb("generate").get_subcommands().map(clap::Command::get_name));
+    of_fuzz.sort();
+    kinds.sort_unstable();
+    assert_eq!(of_fuzz, kinds);
+    assert_one_clear_line(&run(&["generate", "seeds"]).1, &["mulstringfuzz mutate"]);
+    assert_one_clear_line(&run(&["fuzz", "--generator", "stringfuzz-random-text"]).1, &["writes no scripts"]);
+    for kind in kinds.into_iter().filter(|it| !["seeds", "stringfuzz-random-text"].contains(it)) {
+        let folder = tempfile::tempdir().expect("a scratch folder");
+        printed(&["generate", kind, "-n", "5", "--out", text(folder.path())]);
+        assert_eq!(printed(&["check", text(folder.path())]), "", "{kind}");
+        let first = fs::read_to_string(folder.path().join("000001.smt2")).expect("a script");
+        assert!(first.contains("(check-sat"), "{kind}: {first}");
+    }
+}
+
+#[test]
 fn parameters_that_do_not_fit_are_told_in_one_line() {
     let (code, stderr) = run(&["generate", "stringfuzz-lengths", "--concats", "3"]);
     assert_eq!(code, 2, "{stderr}");

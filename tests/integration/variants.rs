@@ -30,6 +30,19 @@ fn the_search_by_work_uses_every_source_and_can_be_resumed_replayed_and_drawn() 
 }
 
 #[test]
+fn a_search_takes_the_kinds_of_generate() {
+    let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
+    let fuzz = format!("fuzz --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --pop 4 --generations 2");
+    folder.run(&format!("{fuzz} --generator stringfuzz-regex --out regex"));
+    let rows = folder.read("regex/evaluations.csv");
+    assert!(rows.lines().count() > 8 && !rows.contains(",small,") && !rows.contains(",extended,"), "{rows}");
+    folder.run("fuzz --replay regex --out again");
+    assert_eq!(folder.read("again/evaluations.csv"), rows);
+    assert_eq!(folder.json(&format!("{fuzz} --generator small --out small"))["variant"], "smallest");
+    has(&folder.ends(2, &format!("{fuzz} --generator small --variant paper --out no")), &["leave out --variant"]);
+}
+
+#[test]
 fn options_that_steered_the_released_search_keep_it() {
     let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
     let fuzz = format!("fuzz --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --pop 2 --generations 0");

@@ -13,6 +13,12 @@ const TASKS: [(&str, &[&str]); 5] = [
     ("Papers and setup", &["experiment", "setup", "solvers", "completions", "manual"]),
 ];
 
+/// The commands that a new user needs first.
+const START: &str = "  mulstringfuzz setup z3 cvc5 z3seq cvc4
+  mulstringfuzz fuzz --target z3 --reference cvc5 --budget 10m
+The first command downloads solvers. The second searches for scripts on which
+Z3 is slow and cvc5 is not. If you have a slow script already, see `explain -h`.";
+
 /// The heading of clap's own `help`, and of any subcommand that no task lists.
 const OTHER: &str = "Other";
 /// Clap adds this subcommand only when it builds the command.
@@ -36,7 +42,7 @@ pub(super) fn grouped(command: Command) -> Command {
         }
     }
     let template = format!(
-        "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n{list}\n{header}Options:{header:#}\n{{options}}{{after-help}}"
+        "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n{header}Start here:{header:#}\n{START}\n\n{list}\n{header}Options:{header:#}\n{{options}}{{after-help}}"
     );
     command.help_template(template)
 }

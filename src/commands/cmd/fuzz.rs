@@ -6,7 +6,8 @@ use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use anyhow::Context;
+use anyhow::{Context, bail};
+use clap::builder::{PossibleValue, PossibleValuesParser};
 
 use crate::commands::exit::Status;
 use crate::commands::job::fuzz::{self as job, Afterwards, Asked, Course, known_texts};
@@ -31,7 +32,7 @@ use crate::support::number::{positive, whole};
 const EXAMPLES: &str = "\
 Examples:
   # Z3's strings for an hour; the report of each defect is in runs/z3/defects
-  mulstringfuzz fuzz --target z3@5.4.1 --reference cvc5@1.4.2 --budget 1h --out runs/z3
+  mulstringfuzz fuzz --target z3 --reference cvc5 --budget 1h --out runs/z3
   # a build of your own on bit-vectors, without what an earlier run has found
   mulstringfuzz fuzz --target ./build/z3 --reference bitwuzla --generator qf-bv --known runs/bits --out runs/mine
   # the paper's algorithm on the paper's solvers
@@ -47,19 +48,28 @@ const MEASURING: &str = "Measuring";
 const AFTERWARDS: &str = "Confirmation, triage, hunt";
 const OUTPUT: &str = "Output";
 
+/// Two kinds of `generate` that are no generator of the search: the first is a variant, and the second writes no scripts.
+const SMALL: &str = "small";
+const RANDOM_TEXT: &str = "stringfuzz-random-text";
+
+fn generators() -> PossibleValuesParser {
+    let names = generator::general::parts::generator_names().into_iter().chain([SMALL]).map(PossibleValue::new);
+    PossibleValuesParser::new(names.chain([PossibleValue::new(RANDOM_TEXT).hide(true)]))
+}
+
 /// Search for scripts that are slow for the target and quick for the reference
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
 pub(crate) struct Arguments {
-    /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME" [default:
-    /// z3str3]
+    /// The solver under test, such as z3@5.5.0 or ./build/z3. Options may follow: "NAME@VERSION OPTION…", or
+    /// "./build/mine like=NAME" [default: z3str3]
     #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
     pub(crate) target: Option<String>,
     /// The known solver that an executable target is like, NAME or NAME@VERSION [default: what its --version says]
     #[arg(long, value_name = "NAME", requires = "target", help_heading = SOLVERS)]
     pub(crate) like: Option<String>,
-    /// The solver that its times are compared with. May be repeated: the first answer counts. Beside a solver,
+    /// The solver to compare it with. May be repeated: the first answer counts. Beside a solver,
     /// small-models lets the built-in evaluator search for a model [default: cvc4]
     #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
     pub(crate) reference: Vec<String>,
@@ -87,19 +97,20 @@ pub(crate) struct Arguments {
     pub(crate) stagnation: Option<u32>,
     /// How to search. corpus: fresh scripts, and offspring of those that reach rare blocks. work: also NSGA-II on the
     /// solvers' work. diverse: mostly fresh scripts, and the best script of each set of operators survives. fresh: random
-    /// scripts. paper (or default): the paper's search; with --no-learn, its exact algorithm [default: diverse with
+    /// scripts. paper: the paper's search, which records call default; with --no-learn, its exact algorithm [default: diverse with
     /// --crossover, --mutation, --stagnation or --no-ladder; else work with an instrumented solver or without block
     /// coverage; else corpus]
     #[arg(long, value_name = "VARIANT", help_heading = SEARCH)]
     pub(crate) variant: Option<Variant>,
-    /// The theory of fresh scripts. all shares the budget among all theories; seeds only mutates --seeds;
-    /// paper has only the paper's string operators [default: strings]
-    #[arg(long, value_name = "NAME", value_parser = clap::builder::PossibleValuesParser::new(generator::general::parts::generator_names()), help_heading = SEARCH)]
+    /// The scripts to generate: strings, a logic such as qf-bv, or all for every theory. `generate --help` describes each
+    /// name; seeds only mutates --seeds [default: strings]
+    #[arg(long, value_name = "NAME", value_parser = generators(), help_heading = SEARCH)]
     pub(crate) generator: Option<String>,
-    /// Start with this script, or with those below this folder; - is standard input
+    /// Also mutate this script, or those below this folder. - is standard input
     #[arg(long, short = 'i', value_name = "DIR", help_heading = SEARCH)]
     pub(crate) seeds: Option<PathBuf>,
-    /// Leave out the causes of an earlier run or triage, a known.jsonl, a file of patterns or a script; may be repeated
+    /// Leave out the defects of an earlier run. PATH may also be a triage, a known.jsonl, a file of patterns or a script;
+    /// may be repeated
     #[arg(long, value_name = "PATH", conflicts_with_all = ["resume", "no_learn"], help_heading = SEARCH)]
     pub(crate) known: Vec<PathBuf>,
     /// Do not learn what makes candidates slow. Otherwise the run learns the pattern of each defect once, and leaves it
@@ -124,7 +135,7 @@ pub(crate) struct Arguments {
     /// A file with the signatures of further operators; may be repeated
     #[arg(long, value_name = "FILE", help_heading = SEARCH)]
     pub(crate) theory: Vec<PathBuf>,
-    /// CPU time of target and reference [default: 1s; 5s with the paper's variants]
+    /// CPU time of each solver run [default: 1s; 5s with the paper's variants]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = MEASURING)]
     pub(crate) limit: Option<Duration>,
     /// CPU time of the run that yields coverage and trace [default: 1s, or 500ms where the limit is 1s by default]
@@ -152,7 +163,7 @@ pub(crate) struct Arguments {
     /// When coverage is scored again [default: each-generation]
     #[arg(long, value_name = "WHEN", help_heading = MEASURING)]
     pub(crate) coverage_rescore: Option<Rescore>,
-    /// Evaluations to run at once [default: all cores]
+    /// Scripts to try at once [default: all cores]
     #[arg(long, short, value_name = "N", value_parser = positive::<NonZeroUsize>, help_heading = MEASURING)]
     pub(crate) jobs: Option<NonZeroUsize>,
     /// Give a variant of the paper the fork servers and short limits of the default search
@@ -179,7 +190,7 @@ pub(crate) struct Arguments {
     /// Where to record the run; must not exist [default: runs/fuzz-001, or the next free number]
     #[arg(long, short, value_name = "DIR", conflicts_with = "resume", help_heading = OUTPUT)]
     pub(crate) out: Option<PathBuf>,
-    /// Continue the run in DIR; only when to stop and confirmation may change
+    /// Continue the run in DIR. Only when to stop and confirmation may change
     #[arg(long, value_name = "DIR", conflicts_with = "replay", help_heading = OUTPUT)]
     pub(crate) resume: Option<PathBuf>,
     /// Repeat the run in DIR on its recorded evaluations, without solvers
@@ -202,6 +213,14 @@ pub(crate) struct Arguments {
 impl Arguments {
     /// What the command line sets.
     fn options(&self) -> anyhow::Result<RunOptions> {
+        let (variant, generator) = match (self.variant, self.generator.as_deref()) {
+            (None | Some(Variant::Smallest), Some(SMALL)) => (Some(Variant::Smallest), None),
+            (_, Some(SMALL)) => bail!("--generator {SMALL} is the variant smallest: leave out --variant"),
+            (_, Some(RANDOM_TEXT)) => {
+                bail!("{RANDOM_TEXT} writes no scripts, so a search cannot use it: see `generate {RANDOM_TEXT} --help`")
+            }
+            _ => (self.variant, self.generator.clone()),
+        };
         let mut options = RunOptions {
             learn: self.no_learn.then_some(false),
             known: known_texts(&self.known, self.scope())?,
@@ -211,7 +230,7 @@ impl Arguments {
             }),
             further_references: (!self.reference.is_empty()).then(|| self.reference.clone()),
             instrumented: self.instrumented.clone(),
-            variant: self.variant,
+            variant,
             ladder: (self.ladder || self.no_ladder).then_some(self.ladder),
             seed: self.seed,
             population: self.pop,
@@ -226,7 +245,7 @@ impl Arguments {
             generations: self.generations,
             evaluations: self.evaluations,
             stagnation: self.stagnation,
-            generator: self.generator.clone(),
+            generator,
             seeds: self.seeds.clone(),
             theories: (!self.theory.is_empty()).then(|| self.theory.clone()),
             trace_lines: self.trace_lines,

@@ -1,23 +1,29 @@
 //! `generate KIND`: fresh scripts.
 
+mod general;
 mod layered;
 
+use anyhow::bail;
 use clap::builder::PossibleValuesParser;
 
 use super::batch::{BatchArgs, unknown};
 use super::closing::close_scripts;
-use crate::commands::job::generate::{fragment, write, write_small, write_texts};
+use crate::commands::job::generate::{fragment, write, write_general, write_small, write_texts};
+use crate::smt::generator::general::parts::SEEDS;
 use crate::smt::generator::parameters::probability;
-use crate::smt::generator::stringfuzz::{Concats, Equality, Lengths, Overlaps, RandomAst, RandomText, Recipe, Regex};
+use crate::smt::generator::stringfuzz::{
+    Concats, Equality, Lengths, Overlaps, RandomAst, RandomText, Recipe, Regex, Stringbreak,
+};
 use crate::smt::generator::{Layered, Parameters, STRINGS, StringGenerator, Swarm, names};
 use crate::smt::smtlib::dialect::Dialect;
+use general::GeneralKind;
 use layered::LayeredKind;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
 Examples:
-  mulstringfuzz generate strings
-  mulstringfuzz generate qf-bv -n 100 --seed 7 --out formulas";
+  mulstringfuzz generate qf-bv -n 100 --seed 7 --out formulas
+  mulstringfuzz generate strings";
 
 /// Arguments of `generate`.
 #[derive(Debug, clap::Args)]
@@ -28,8 +34,9 @@ pub struct Args {
     #[command(flatten)]
     batch: BatchArgs,
     /// The output dialect: smtlib-2.5 uses what Z3 4.8.10 and CVC4 1.6 both accept, smtlib-2.6 the standard's operators
-    #[arg(long, default_value_t = Dialect::SmtLib25, global = true)]
-    dialect: Dialect,
+    /// [default: smtlib-2.5; smtlib-2.6 for the general kinds]
+    #[arg(long, global = true)]
+    dialect: Option<Dialect>,
 }
 
 /// The kinds of script. Those of `StringFuzz` are its generators, with its parameters and defaults.
@@ -48,6 +55,8 @@ enum Kind {
         #[arg(long, value_name = "PATH")]
         known: Vec<std::path::PathBuf>,
     },
+    /// Random scripts with only the string operators of the MulStringFuzz paper
+    Paper,
     /// StringFuzz: one deeply nested concatenation
     StringfuzzConcats(Concats),
     /// StringFuzz: variables of given lengths
@@ -64,6 +73,8 @@ enum Kind {
     StringfuzzRandomAst(RandomAst),
     #[command(flatten)]
     Layered(LayeredKind),
+    #[command(flatten)]
+    General(GeneralKind),
     #[command(external_subcommand)]
     Unknown(Vec<String>),
 }
@@ -130,8 +141,18 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 }
 
 fn write_all(args: &Args) -> anyhow::Result<()> {
-    let (batch, dialect) = (args.batch.batch(), args.dialect);
+    let (batch, dialect) = (args.batch.batch(), args.dialect.unwrap_or(Dialect::SmtLib25));
     let recipe: &dyn Recipe = match &args.kind {
+        Kind::Unknown(words) if words.first().is_some_and(|word| word == SEEDS) => {
+            bail!("`fuzz --generator {SEEDS}` only mutates your scripts: `mulstringfuzz mutate` writes such mutants")
+        }
+        Kind::General(GeneralKind(name)) => {
+            return write_general(&batch, args.dialect.unwrap_or(Dialect::SmtLib26), name);
+        }
+        Kind::Paper => {
+            let fragment = fragment(dialect).restricted_to(&Stringbreak::operators());
+            return write(&batch, dialect, &Stringbreak::new(&fragment));
+        }
         Kind::Unknown(words) => return Err(unknown::<Kind>("kind", "kinds", words)),
         Kind::Strings(strings) => {
             let generator = StringGenerator::new(strings.parameters(), &fragment(dialect));

@@ -38,7 +38,7 @@ const STOP: &str = "When to stop";
 const OUTPUT: &str = "Output";
 
 /// Generate instances from seed scripts, run solvers on them, and report wrong answers, invalid models and crashes.
-/// DIR/findings/NNN holds each defect with its reduced script, the evidence and the commands.
+/// DIR/findings/NNN holds each finding with its reduced script, the evidence and the commands.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
@@ -89,7 +89,7 @@ pub struct HuntArgs {
     /// Stop after this wall time, such as 10m or 24h, even during a reduction; on --resume, earlier time counts too
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
     pub time: Option<Duration>,
-    /// Stop at the first defect of this kind
+    /// Stop at the first finding of this kind
     #[arg(long, value_name = "KIND", value_enum, help_heading = STOP)]
     pub until: Option<Kind>,
     /// A folder for the findings; must not exist
@@ -107,7 +107,7 @@ pub struct HuntArgs {
     /// Print the messages that count as a crash, in general and per solver, in the format of --lists
     #[arg(long, help_heading = OUTPUT)]
     pub print_lists: bool,
-    /// Exit with code 1 if a defect is found
+    /// Exit with code 1 if a wrong answer, invalid model or crash is found
     #[arg(long, help_heading = OUTPUT)]
     pub fail_on_defect: bool,
     /// Print the result as JSON

@@ -50,8 +50,8 @@ pub struct MatrixArgs {
     #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = "Limits")]
     pub jobs: NonZeroUsize,
     /// Write the table to this new folder, with its heat map (matrix.md, .json, .csv, .svg, .png), the number of
-    /// defects of each solver (releases.csv, .svg, .png), and each run as it ends (runs.csv; with --answers, instance
-    /// by instance)
+    /// defects of each solver (releases.csv, .svg, .png), and each run as it ends (runs.csv; with --answers, script
+    /// by script)
     #[arg(long, short, value_name = "DIR", help_heading = "Output")]
     pub out: Option<PathBuf>,
     /// The random seed of each solver [default: its own]

@@ -32,7 +32,7 @@ const KEPT: &str = "What else to keep";
 const HOW: &str = "How";
 const OUTPUT: &str = "Output";
 
-/// Reduce a script while a property holds. Each candidate is checked by running the solvers.
+/// Reduce a script while a property holds. Each smaller script is checked by running the solvers.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
@@ -70,7 +70,7 @@ pub struct ReduceArgs {
     /// limit, or 0s to skip these runs [default: twice the limit]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub confirm_limit: Option<Duration>,
-    /// Stop after N candidates
+    /// Stop after N attempts
     #[arg(long, value_name = "N", default_value_t = u64::MAX, hide_default_value = true, help_heading = LIMITS)]
     pub max_tests: u64,
     /// Try N random seeds of the target, at each full check and at the end, so that the defect does not depend on one
@@ -105,7 +105,7 @@ pub struct ReduceArgs {
     /// The random seed of the strategy
     #[arg(long, default_value_t = 0, help_heading = HOW)]
     pub seed: u64,
-    /// Candidates to try at once; the result does not depend on it, except by timing
+    /// Attempts to check at once; the result does not depend on it, except by timing
     #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = HOW)]
     pub jobs: NonZeroUsize,
     /// Write the reduced script to this file, which is updated during the reduction [default: standard output]. After

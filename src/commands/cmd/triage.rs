@@ -62,7 +62,7 @@ pub struct TriageArgs {
     /// Start no new work after this much solver CPU time; the list is still written
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub budget: Option<Duration>,
-    /// Instances to reduce at once
+    /// Scripts to reduce at once
     #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = LIMITS)]
     pub jobs: NonZeroUsize,
     /// Leave out the causes of an earlier run or triage, a known.jsonl, a file of patterns or a script; may be repeated

@@ -8,14 +8,16 @@ use anyhow::Context;
 
 use super::batch::Batch;
 use super::patterns::patterns_at;
+use crate::smt::generator::general::General;
 use crate::smt::generator::small::Small;
 use crate::smt::generator::stringfuzz::RandomText;
 use crate::smt::generator::{Generator, STRINGS, logic_of};
+use crate::smt::operator::declarations::drop_unused;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::printer::{PrintOptions, print_into};
 use crate::smt::smtlib::script::Script;
-use crate::support::random::rng_for;
+use crate::support::random::{pick, rng_for};
 
 /// What scripts in a dialect may use.
 pub fn fragment(dialect: Dialect) -> Fragment {
@@ -36,6 +38,25 @@ pub fn write(batch: &Batch, dialect: Dialect, generator: &dyn Generator) -> anyh
         generator.generate_into(script, &mut rng_for(batch.seed, 0, number as u32));
         Ok(print_into(text, script, dialect, &options)?)
     })
+}
+
+/// Writes scripts of the general generator. No solver is asked what it reads, so they may have any solver's extensions.
+///
+/// # Errors
+/// As [`write()`]; a dialect that has no such scripts.
+pub(crate) fn write_general(batch: &Batch, dialect: Dialect, generator: &str) -> anyhow::Result<()> {
+    let general = General::unasked(generator, &fragment(dialect));
+    batch.write(
+        || (),
+        |(), number, text| {
+            let rng = &mut rng_for(batch.seed, 0, number as u32);
+            let family = pick(rng, &general.families);
+            let family = family.with_context(|| format!("{dialect} has no {generator}: leave out --dialect"))?;
+            let mut script = family.script(|_| true, rng);
+            drop_unused(&mut script);
+            Ok(print_into(text, &script, dialect, &PrintOptions::default())?)
+        },
+    )
 }
 
 /// Writes the first scripts of the smallest-first source in which none of the `known` patterns occurs.

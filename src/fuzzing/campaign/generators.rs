@@ -5,14 +5,14 @@ use anyhow::Context;
 use crate::fuzzing::config::RunConfig;
 use crate::smt::generator::general::General;
 use crate::smt::generator::stringfuzz::Stringbreak;
-use crate::smt::generator::{Generator, Grammar, Swarm, grammar, is_about_strings, logic_of};
+use crate::smt::generator::{Generator, Grammar, Swarm, grammar, is_about_strings, is_of_swarm, logic_of};
 use crate::smt::smtlib::fragment::Fragment;
 
 pub(crate) struct Generators {
     /// Makes what mutation adds to scripts.
     pub(crate) grammar: Box<dyn Grammar>,
     pub(crate) general: General,
-    /// If the variant is ours, and the generator has one.
+    /// If the generator names it, or has one and the variant is ours.
     swarm: Option<Swarm>,
     is_general: bool,
 }
@@ -25,7 +25,8 @@ impl Generators {
         Generators {
             grammar: if is_stringbreak { Box::new(Stringbreak::new(fragment)) } else { grammar(fragment) },
             general,
-            swarm: (config.variant.is_ours() && has_swarm).then(|| Swarm::new(fragment, config.seed)),
+            swarm: (config.variant.is_ours() && has_swarm || is_of_swarm(&config.generator))
+                .then(|| Swarm::new(fragment, config.seed).narrowed_to(&config.generator)),
             is_general: config.variant.is_ours() && !has_swarm,
         }
     }

@@ -10,6 +10,7 @@ use super::state::State;
 use crate::defects::store::MOST_PROBES;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::search::Variant;
+use crate::smt::generator::is_of_stringfuzz;
 
 /// An added generator or mutator gets a slot for so many members of the population.
 const MEMBERS_PER_ADDED_SLOT: u32 = 4;
@@ -61,7 +62,7 @@ fn evolving_sources<'a>(config: &RunConfig, most: &'a Offspring, rest: &'a Offsp
         (most, size),
         (rest, size.div_ceil(4)),
     ];
-    if !config.is_scheduled() {
+    if !config.is_scheduled() && !is_of_stringfuzz(&config.generator) {
         sources.extend([(&Extended as &dyn ScriptSource, size.div_ceil(2)), (&Smallest, small_slots(config))]);
     }
     sources
@@ -145,7 +146,7 @@ fn children_and_fresh<'a>(size: u32, fresh_share: f64) -> Sources<'a> {
 fn diverse<'a>(config: &RunConfig) -> Preset<'a> {
     // Children of a slow script mostly show its defect again, and those of a quick one are slow less often than fresh scripts.
     let mut sources = children_and_fresh(config.population, 0.75);
-    if config.ladder {
+    if config.ladder && !is_of_stringfuzz(&config.generator) {
         sources.extend([(&Smallest as &dyn ScriptSource, small_slots(config)), (&PROBES, MOST_PROBES)]);
     }
     // Most scripts are alone in their cells, so coverage would decide next to nothing.

@@ -81,9 +81,22 @@ pub fn names() -> impl Iterator<Item = &'static str> {
     std::iter::once(STRINGS).chain(PRESETS.iter().map(|preset| preset.name))
 }
 
+/// Whether a generator is the swarm about strings, or one of `StringFuzz`'s generators in it.
+pub(crate) fn is_of_swarm(name: &str) -> bool {
+    name == swarm::SWARM || is_of_stringfuzz(name)
+}
+
+pub(crate) fn is_of_stringfuzz(name: &str) -> bool {
+    swarm::recipe_names().any(|it| it == name)
+}
+
 /// The logic of a generator's scripts: `QF_S` of those about strings.
 pub fn logic_of(name: &str) -> Option<&'static str> {
-    if [STRINGS, PAPER].contains(&name) { Some("QF_S") } else { Preset::named(name).map(|preset| preset.logic) }
+    if [STRINGS, PAPER].contains(&name) || is_of_swarm(name) {
+        Some("QF_S")
+    } else {
+        Preset::named(name).map(|preset| preset.logic)
+    }
 }
 
 /// Whether the scripts of a fragment are about strings, as far as generators go.

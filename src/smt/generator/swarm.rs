@@ -31,6 +31,17 @@ const GENERAL_ONE_IN: u32 = 4;
 /// One script of so many is one of `StringFuzz`'s.
 const RECIPE_ONE_IN: usize = 6;
 
+/// Parameters that are drawn for a script of a chosen generator of `StringFuzz`, until both solvers read it.
+const RECIPE_ATTEMPTS: usize = 32;
+
+/// The name of the generator that gives every variant a swarm about strings.
+pub(crate) const SWARM: &str = "swarm";
+
+/// The names of `StringFuzz`'s generators.
+pub(crate) fn recipe_names() -> impl Iterator<Item = &'static str> {
+    recipe::KINDS.iter().map(|(name, _)| *name)
+}
+
 /// Draws scripts by configurations that are a function of the run's seed.
 #[derive(Debug)]
 pub struct Swarm {
@@ -38,6 +49,8 @@ pub struct Swarm {
     configurations: Vec<Box<dyn Generator>>,
     /// Whether `StringFuzz`'s generators are in the logic.
     has_recipes: bool,
+    /// The generator of `StringFuzz` that makes all scripts, if one is chosen.
+    only: Option<recipe::Draw>,
 }
 
 impl Swarm {
@@ -53,24 +66,32 @@ impl Swarm {
             }
         };
         let configurations = (0..CONFIGURATIONS).map(configured).collect();
-        Swarm { fragment: fragment.clone(), configurations, has_recipes: preset.is_none() }
+        Swarm { fragment: fragment.clone(), configurations, has_recipes: preset.is_none(), only: None }
+    }
+
+    /// The same, narrowed to the generator of `StringFuzz` with this name, if there is one.
+    pub(crate) fn narrowed_to(self, generator: &str) -> Self {
+        Swarm { only: recipe::KINDS.iter().find(|(name, _)| *name == generator).map(|(_, draw)| *draw), ..self }
+    }
+
+    /// Makes `script` one of a recipe, and says whether the fragment admits it. Recipes may use operators that a solver lacks.
+    fn try_recipe(&self, draw: recipe::Draw, script: &mut Script, rng: &mut FuzzRng) -> bool {
+        let Ok(generator) = draw(rng).prepare(&self.fragment) else { return false };
+        generator.generate_into(script, rng);
+        self.fragment.admits(script).is_ok()
     }
 }
 
 impl Generator for Swarm {
     fn generate_into(&self, script: &mut Script, rng: &mut FuzzRng) {
         let configuration = &self.configurations[below(rng, self.configurations.len())];
-        if self.has_recipes
-            && below(rng, RECIPE_ONE_IN) == 0
-            && let Ok(generator) = recipe::drawn(rng).prepare(&self.fragment)
-        {
-            generator.generate_into(script, rng);
-            // Recipes know no fragment, and use operators that a solver of the pair may lack.
-            if self.fragment.admits(script).is_ok() {
-                return;
-            }
+        let has_script = match self.only {
+            Some(draw) => (0..RECIPE_ATTEMPTS).any(|_| self.try_recipe(draw, script, rng)),
+            None => self.has_recipes && below(rng, RECIPE_ONE_IN) == 0 && self.try_recipe(recipe::drawn, script, rng),
+        };
+        if !has_script {
+            configuration.generate_into(script, rng);
         }
-        configuration.generate_into(script, rng);
     }
 }
 

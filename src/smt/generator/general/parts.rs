@@ -1,6 +1,7 @@
 //! The names of `--generator`. Each selects a part of the signature by a logic.
 
 use super::construct::Construct;
+use crate::smt::generator::swarm::{SWARM, recipe_names};
 use crate::smt::generator::{PAPER, names};
 use crate::smt::smtlib::fragment::Fragment;
 
@@ -17,7 +18,7 @@ pub(crate) const LOGIC: &str = "ALL";
 pub(crate) struct Part {
     pub(crate) name: &'static str,
     pub(crate) theory: &'static str,
-    pub(super) logic: &'static str,
+    pub(crate) logic: &'static str,
     /// The sort that its scripts are mainly about, if that is not the logic's last one in the table.
     pub(super) topic: Option<&'static str>,
     /// What each of its scripts has, beyond what the logic says.
@@ -72,6 +73,8 @@ pub(crate) fn generator_names() -> Vec<&'static str> {
             all.push(name);
         }
     }
+    all.push(SWARM);
+    all.extend(recipe_names());
     all
 }
 

@@ -2,7 +2,7 @@
 
 use crate::smt::generator::fuzz_character;
 use crate::smt::generator::stringfuzz::{
-    Concats, DepthType, Equality, Lengths, LiteralType, Membership, OperatorType, Overlaps, Recipe, Regex,
+    Concats, DepthType, Equality, Lengths, LiteralType, Membership, OperatorType, Overlaps, RandomAst, Recipe, Regex,
 };
 use crate::support::random::{FuzzRng, below, between, chance, pick};
 
@@ -11,15 +11,26 @@ const DEEPEST_BALANCED: u32 = 3;
 /// The letters of the operators that nest in regular expressions.
 const LETTERS: [char; 5] = ['s', 'p', 'u', 'i', 'c'];
 
+/// Draws the parameters of one generator.
+pub(super) type Draw = fn(&mut FuzzRng) -> Box<dyn Recipe>;
+
+/// The generators by name. All but the last write constraints of one kind.
+pub(super) const KINDS: [(&str, Draw); 6] = [
+    ("stringfuzz-concats", |rng| Box::new(concats(rng))),
+    ("stringfuzz-overlaps", |rng| Box::new(overlaps(rng))),
+    ("stringfuzz-equality", |rng| Box::new(equality(rng))),
+    ("stringfuzz-lengths", |rng| Box::new(lengths(rng))),
+    ("stringfuzz-regex", |rng| Box::new(regex(rng))),
+    ("stringfuzz-random-ast", |rng| Box::new(random_ast(rng))),
+];
+
 /// One of `StringFuzz`'s generators of constraints of one kind, with random parameters.
 pub(super) fn drawn(rng: &mut FuzzRng) -> Box<dyn Recipe> {
-    match below(rng, 5) {
-        0 => Box::new(concats(rng)),
-        1 => Box::new(overlaps(rng)),
-        2 => Box::new(equality(rng)),
-        3 => Box::new(lengths(rng)),
-        _ => Box::new(regex(rng)),
-    }
+    KINDS[below(rng, KINDS.len() - 1)].1(rng)
+}
+
+fn random_ast(rng: &mut FuzzRng) -> RandomAst {
+    RandomAst { variables: between(rng, 1, 3), assertions: between(rng, 1, 6), ..RandomAst::default() }
 }
 
 fn concats(rng: &mut FuzzRng) -> Concats {

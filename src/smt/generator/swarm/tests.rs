@@ -44,6 +44,24 @@ fn scripts_are_sound_have_a_variable_and_are_the_same_for_the_same_seed() {
 }
 
 #[test]
+fn a_narrowed_swarm_writes_only_scripts_of_its_generator() {
+    let fragment = Fragment::paper();
+    let texts = |name: &str| -> Vec<String> {
+        let swarm = Swarm::new(&fragment, 1).narrowed_to(name);
+        let scripts = (0..50).map(|slot| swarm.generate(&mut rng_for(1, 0, slot)));
+        let admitted = scripts.inspect(|script| assert_eq!(fragment.admits(script), Ok(()), "{name}"));
+        admitted.map(|script| print(&script, Dialect::SmtLib25, &PrintOptions::default()).expect("a text")).collect()
+    };
+    assert!(texts("stringfuzz-regex").iter().all(|text| text.contains("str.in.re")));
+    assert!(texts("stringfuzz-lengths").iter().all(|text| text.contains("str.len") && !text.contains("str.in.re")));
+    let mut names: Vec<&str> = recipe_names().inspect(|name| assert_ne!(texts(name), texts(SWARM))).collect();
+    let mut released = crate::smt::generator::stringfuzz::recipes().map(|recipe| recipe.name());
+    names.sort_unstable();
+    released.sort_unstable();
+    assert_eq!(names, released);
+}
+
+#[test]
 fn other_seeds_have_other_configurations() {
     let fragment = Fragment::paper();
     let (one, other) = (Swarm::new(&fragment, 1), Swarm::new(&fragment, 2));
