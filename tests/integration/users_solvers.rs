@@ -106,7 +106,7 @@ fn findings_about_helper_solvers_are_kept_apart() {
     let script = "(declare-const s String)(assert (= s \"b\"))(assert (not (str.< s \"1\")))(assert (not (str.< \"b\" \"1\")))(check-sat)";
     let folder = Folder::new(script, &["cvc4", "z3@5.5.0", "cvc5@1.4.2"]);
     let said = folder.run("fuzz --target cvc5@1.4.2 --reference z3@5.5.0 --seeds a.smt2 --no-ladder --pop 2 --evaluations 1 --fail-on-defect --out r");
-    has(&said, &["0 wrong answers, models or crashes (none in your target)", "helper solvers"]);
+    has(&said, &["found no wrong answer, invalid model or crash", "helper solvers"]);
     assert!(!folder.path("r/hunt/findings/001").exists());
 }
 

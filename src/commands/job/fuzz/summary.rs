@@ -1,4 +1,4 @@
-//! What `fuzz` prints at its end: what came out, where it is, and what to do next.
+//! What `fuzz` prints at its end: how the search went, what it found, and what to do next.
 
 use std::io::Write;
 
@@ -6,20 +6,17 @@ use super::Fuzzed;
 use super::earlier::Earlier;
 use crate::commands::job::instances::instances_in;
 use crate::defects::hunt::outcome::names::HELPERS;
-use crate::defects::oracle::suspicion::Suspicion;
-use crate::defects::store::views::{HAS_CAUSE, causes_in, withdrawn_in};
+use crate::defects::store::views::{HAS_CAUSE, REPORT, causes_in, withdrawn_in};
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::{Aftermath, EvaluationRow, Summary};
 use crate::fuzzing::record::read_config;
 use crate::fuzzing::record::read_records;
+use crate::fuzzing::search::Variant;
 use crate::smt::smtlib::printer::assertions_in_brief;
 use crate::solvers::solver::installed::is_same_file;
 use crate::support::number::counted;
 use crate::support::shell::quote;
 use crate::support::storage::{each_row, names};
-
-/// Seconds of a run before which a rate would say nothing.
-const LEAST_RATED: f64 = 1.0;
 
 /// Distinct defects that are listed one by one.
 const MOST_LISTED: usize = 20;
@@ -38,64 +35,58 @@ impl Fuzzed {
         Ok(())
     }
 
+    /// What matters most comes last, where a terminal still shows it.
     fn text(&self) -> String {
-        let mut lines = vec![self.search(), self.defects()];
-        lines.extend(self.each_defect());
+        let mut searched = vec![self.search()];
+        searched.extend(self.result_set());
+        searched.extend(self.reach().unwrap_or_default());
+        searched.extend(self.trivial());
+        searched.extend(self.trouble());
+
+        let mut found = vec![self.defects()];
+        found.extend(self.each_defect());
+        found.extend(self.candidates());
         let withdrawn = withdrawn_in(&self.root.join(names::TRIAGE));
-        lines.extend(withdrawn.iter().map(|(number, why)| format!("defect {number:03} is withdrawn: {why}")));
-        lines.extend(self.known());
-        lines.extend(self.list());
-        lines.extend(self.learned());
-        lines.extend(self.wrong_answers());
-        let helpers = self.root.join(names::HUNT).join(HELPERS);
-        lines.extend(
-            helpers.is_dir().then(|| format!("not counted: findings about helper solvers, see {}", helpers.display())),
-        );
-        lines.push(self.result_set());
-        lines.extend(self.reach().unwrap_or_default());
-        lines.extend(self.trivial());
-        lines.extend(self.trouble());
-        lines.extend(self.next());
-        lines.join("\n") + "\n"
+        found.extend(withdrawn.iter().map(|(number, why)| format!("defect {number:03} is withdrawn: {why}")));
+        found.extend(self.known());
+        found.extend(self.wrong_answers());
+        [searched, found, self.next()].map(|lines| lines.join("\n") + "\n").join("\n")
     }
 
     fn search(&self) -> String {
-        let Summary { evaluations, generations, evaluations_per_minute, stop_reason, wall_seconds, .. } = &self.summary;
-        let scripts = counted(*evaluations as usize, "evaluation");
-        let generations = counted(*generations as usize, "generation");
+        let Summary { evaluations, generations, stop_reason, wall_seconds, .. } = &self.summary;
+        let scripts = counted(*evaluations as usize, "script");
         if let Some(source) = &self.replayed {
             let [theirs, ours] = [source, &self.root].map(|root| root.join(names::EVALUATIONS));
             let same = if is_same_file(&theirs, &ours) { "are" } else { "are NOT" };
+            let generations = counted(*generations as usize, "generation");
             return format!("{scripts} in {generations} replayed; they {same} those of {}", source.display());
         }
-        let is_rated = *wall_seconds >= LEAST_RATED;
-        let rate = if is_rated { format!(", {evaluations_per_minute:.1} per minute") } else { String::new() };
-        format!("{scripts} in {generations} after generation 0{rate}; stopped after {wall_seconds:.0} s: {stop_reason}")
+        format!("tried {scripts} in {wall_seconds:.0} s; stopped by: {stop_reason}")
     }
 
     fn defects(&self) -> String {
-        let Summary { defects, candidates, refuted, .. } = &self.summary;
-        let found = match (*defects as usize, *candidates as usize) {
-            (0, 0) => "no candidates".to_owned(),
-            (0, candidates) => format!("{}, none confirmed", counted(candidates, "candidate")),
-            (defects, 0) => format!("{} confirmed", counted(defects, "defect")),
-            (defects, candidates) => {
-                let (defects, candidates) = (counted(defects, "defect"), counted(candidates, "more candidate"));
-                format!("{defects} confirmed, {candidates}")
-            }
-        };
+        let Summary { defects, target, .. } = &self.summary;
+        match *defects as usize {
+            0 => format!("found no defect: {target} was not confirmed to be slow on any new script"),
+            1 => format!("found 1 defect, a cause that makes {target} slow:"),
+            count => format!("found {count} defects, different causes that make {target} slow:"),
+        }
+    }
+
+    /// What became of the slow scripts that are no defect of their own.
+    fn candidates(&self) -> Option<String> {
+        let Summary { candidates, refuted, .. } = &self.summary;
         let records = if *candidates > 0 { read_records(&self.root).unwrap_or_default() } else { Vec::new() };
-        let share = |what: &str, is_one: &dyn Fn(&str) -> bool| {
-            let count = records.iter().filter(|(_, it)| is_one(&it.reason)).count();
-            (count > 0).then(|| format!("{count} {what}"))
-        };
+        let copies = records.iter().filter(|(_, it)| it.reason.starts_with(HAS_CAUSE)).count() as u64;
         let shares = [
-            share("with the cause of a defect", &|reason| reason.starts_with(HAS_CAUSE)),
-            share("not fully examined", &str::is_empty),
+            (copies, "with the cause of a defect"),
+            (candidates.saturating_sub(copies), "not confirmed so far"),
+            (*refuted, "ruled out by a closer check"),
         ];
-        let shares = shares.into_iter().flatten().collect::<Vec<_>>().join(", ");
-        let shares = if shares.is_empty() { shares } else { format!(" ({shares})") };
-        format!("{found}{shares}, {refuted} refuted")
+        let shares: Vec<String> =
+            shares.iter().filter(|it| it.0 > 0).map(|(count, what)| format!("{count} {what}")).collect();
+        (!shares.is_empty()).then(|| format!("other scripts that seemed slow: {}", shares.join(", ")))
     }
 
     /// Which of the known defects are fixed now.
@@ -124,70 +115,65 @@ impl Fuzzed {
         (all >= 200 && worked < all / 50).then(|| format!("warning: {} of {all} scripts were trivial (under {:.0} ms), so this run says little; try a longer budget, another --generator, or --seeds", all - worked, 1e3 * first))
     }
 
-    fn learned(&self) -> Option<String> {
-        let count = Some(self.summary.learned_patterns).filter(|count| *count > 0)?;
-        let patterns = counted(count as usize, "pattern");
-        Some(format!("learned: {patterns}, see {}", self.root.join(names::KNOWN).display()))
-    }
-
-    fn list(&self) -> Option<String> {
-        Some(format!("triage: see {}", self.root.join(self.summary.aftermath.triage.as_ref()?).display()))
-    }
-
-    /// Two lines for each defect: its number, assertions and file, and then its cause.
+    /// Three lines for each defect: its number and assertions, its cause, and its report.
     fn each_defect(&self) -> Vec<String> {
         let folder = self.root.join(names::DEFECTS);
         let (causes, defects) = (causes_in(&folder), instances_in(&self.root, false).unwrap_or_default());
         let mut lines = Vec::new();
         for defect in defects.iter().take(MOST_LISTED) {
             let assertions = assertions_in_brief(&std::fs::read_to_string(defect.best()).unwrap_or_default());
-            lines.push(format!("  {} {assertions} {}", defect.name, defect.best().display()));
+            lines.push(format!("  {} {assertions}", defect.name));
             if let Some(cause) = defect.name.parse().ok().and_then(|number| causes.get(&number)) {
                 let stuck = cause.function.as_ref().map(|name| format!("; stuck in {name}")).unwrap_or_default();
-                lines.push(format!("      {}: {}{stuck}", counted(cause.joined.len(), "script"), cause.summary));
+                let scripts = counted(cause.joined.len(), "script");
+                lines.push(format!("      cause: {}{stuck}; seen in {scripts}", cause.summary));
             }
+            lines.push(format!("      report: {}", folder.join(&defect.name).join(REPORT).display()));
         }
         let more = defects.len().saturating_sub(MOST_LISTED);
         lines.extend((more > 0).then(|| format!("  {more} more in {}", folder.display())));
         lines
     }
 
-    fn wrong_answers(&self) -> Option<String> {
+    /// What the hunt made of the scripts that a solver may have answered wrongly.
+    fn wrong_answers(&self) -> Vec<String> {
         let Aftermath { wrong_answers, other_findings, alike_findings, unjudged_suspects, hunt, .. } =
             &self.summary.aftermath;
-        let found = match (*wrong_answers)? {
-            1 => "1 wrong answer, model or crash".to_owned(),
-            count => format!("{count} wrong answers, models or crashes"),
+        let (Some(count), Some(hunt)) = (wrong_answers, hunt) else { return Vec::new() };
+        let hunt = self.root.join(hunt);
+        let whose = super::aftermath::whose(&self.root).map(|whose| format!(" ({whose})")).unwrap_or_default();
+        let found = match count {
+            0 => "found no wrong answer, invalid model or crash".to_owned(),
+            1 => format!("found 1 wrong answer, invalid model or crash{whose}, see {}", hunt.display()),
+            _ => format!("found {count} wrong answers, invalid models or crashes{whose}, see {}", hunt.display()),
         };
         let some = |count: &Option<u64>| count.filter(|count| *count > 0).map(|count| count as usize);
-        let others = some(other_findings).map(|count| format!(", {}", counted(count, "other finding")));
-        let alike = some(alike_findings).map(|count| format!(", {count} more probably the same as one of these"));
-        let unjudged = some(unjudged_suspects).map(|count| {
-            let mere = super::suspects::unjudged(&self.root)
-                .unwrap_or_default()
-                .iter()
-                .filter(|it| it.suspicion == Suspicion::UnseenModel)
-                .count();
-            let mere = if mere > 0 { format!(" ({mere} only a sat with an unchecked model)") } else { String::new() };
-            format!(", {} not checked{mere}", counted(count, "potential soundness bug"))
-        });
-        let whose = super::aftermath::whose(&self.root).map(|whose| format!(" ({whose})"));
-        let rest = [whose, others, alike, unjudged].into_iter().flatten().collect::<String>();
-        Some(format!("hunt: {found}{rest}, see {}", self.root.join(hunt.as_ref()?).display()))
+        let others = some(other_findings).map(|count| format!("{} without a wrong result", counted(count, "finding")));
+        let alike = some(alike_findings).map(|count| counted(count, "probable duplicate"));
+        let unjudged =
+            some(unjudged_suspects).map(|count| format!("{} not checked", counted(count, "doubtful answer")));
+        let helpers = hunt.join(HELPERS).is_dir().then(|| format!("findings about helper solvers in {HELPERS}/"));
+        let rest: Vec<String> = [others, alike, unjudged, helpers].into_iter().flatten().collect();
+        let rest = (!rest.is_empty()).then(|| format!("  not counted, in {}: {}", hunt.display(), rest.join(", ")));
+        [found].into_iter().chain(rest).collect()
     }
 
-    fn result_set(&self) -> String {
-        let Summary { population, mean_t_score, timeouts, mean_complexity, total_lines, .. } = &self.summary;
+    /// The paper's measures. A search that stops most solver runs early has no meaningful ones.
+    fn result_set(&self) -> Option<String> {
+        let Summary { variant, population, mean_t_score, timeouts, mean_complexity, total_lines, .. } = &self.summary;
         let lines = total_lines.map_or_else(String::new, |lines| format!(", {lines} lines covered in all"));
         let timeouts = counted(*timeouts as usize, "timeout");
-        format!(
-            "result set of {population}: mean t-score {mean_t_score:.3}, {timeouts}, mean complexity {mean_complexity:.1}{lines}"
-        )
+        (!variant.parse().is_ok_and(Variant::screens)).then(|| {
+            format!(
+                "final population of {population}: {timeouts}, mean t-score {mean_t_score:.3}, mean complexity \
+                 {mean_complexity:.1}{lines}"
+            )
+        })
     }
 
     /// What the user should look at: scripts that a solver refuses, and faults of ours.
     fn trouble(&self) -> Vec<String> {
-        let Summary { invalid, killed, crashed, evaluations, internal_errors, solver_share, .. } = &self.summary;
+        let Summary { invalid, killed, crashed, evaluations, internal_errors, .. } = &self.summary;
         let mut lines = Vec::new();
         let refused = invalid.saturating_sub(killed + internal_errors);
         if refused > 0 {
@@ -207,17 +193,25 @@ impl Fuzzed {
             let errors = counted(*internal_errors as usize, "internal error");
             lines.push(format!("{errors} in mulstringfuzz, please report: {}", folder.display()));
         }
-        if self.replayed.is_none() {
-            lines.push(format!("solvers took {:.1} % of the CPU time", 100.0 * solver_share));
-        }
         lines
     }
 
     fn next(&self) -> Vec<String> {
+        let Summary { defects, candidates, aftermath, .. } = &self.summary;
         let root = quote(&self.root.display().to_string());
-        let mut lines = vec![format!("results: {}; to view them: mulstringfuzz report {root}", self.root.display())];
+        let list = aftermath.triage.as_ref().filter(|_| *defects > 0).map(|list| self.root.join(list));
+        let mut lines = vec!["next:".to_owned()];
+        lines.extend(list.map(|list| format!("  read the list of defects: {}", list.display())));
+        lines.push(format!("  see the results in a browser: mulstringfuzz report {root}"));
         if self.is_interrupted {
-            lines.push(format!("interrupted; resume with: mulstringfuzz fuzz --resume {root}"));
+            lines.push(format!("  interrupted; resume with: mulstringfuzz fuzz --resume {root}"));
+        } else if *defects == 0 && *candidates > 0 {
+            let out = quote(&self.root.join(names::TRIAGE).display().to_string());
+            lines.push(format!("  check the slow scripts: mulstringfuzz triage {root} --out {out}"));
+        } else if self.replayed.is_none() {
+            lines.push(format!(
+                "  search for other defects: run this command again, with --known {root} and a new --out"
+            ));
         }
         lines
     }
@@ -263,40 +257,49 @@ mod tests {
             hunt: Some("hunt".into()),
         };
         insta::assert_snapshot!(text(&Summary { aftermath, internal_errors: 1, ..summary() }, false), @r"
-        63 evaluations in 1 generation after generation 0, 62.6 per minute; stopped after 60 s: budget
-        1 defect confirmed, 7 more candidates, 0 refuted
-        triage: see runs/first/triage/triage.md
-        hunt: 2 wrong answers, models or crashes, 1 other finding, 5 more probably the same as one of these, 4 potential soundness bugs not checked, see runs/first/hunt
-        result set of 40: mean t-score 1.500, 1 timeout, mean complexity 12.0
+        tried 63 scripts in 60 s; stopped by: budget
+        final population of 40: 1 timeout, mean t-score 1.500, mean complexity 12.0
         the target refuses 2 of 63 scripts
         warning: the target was killed from outside on 3 of 63 scripts, so these have no result
         1 internal error in mulstringfuzz, please report: runs/first/internal-errors
-        solvers took 96.1 % of the CPU time
-        results: runs/first; to view them: mulstringfuzz report runs/first
+
+        found 1 defect, a cause that makes t slow:
+        other scripts that seemed slow: 7 not confirmed so far
+        found 2 wrong answers, invalid models or crashes, see runs/first/hunt
+          not counted, in runs/first/hunt: 1 finding without a wrong result, 5 probable duplicates, 4 doubtful answers not checked
+
+        next:
+          read the list of defects: runs/first/triage/triage.md
+          see the results in a browser: mulstringfuzz report runs/first
+          search for other defects: run this command again, with --known runs/first and a new --out
         ");
     }
 
     #[test]
-    fn what_was_found_is_said_by_what_it_is_and_a_rate_only_where_it_says_something() {
+    fn a_run_without_defects_says_so_and_names_the_step_that_may_find_one() {
         let of = |defects, candidates| text(&Summary { defects, candidates, ..summary() }, false);
-        assert!(of(0, 5).contains("\n5 candidates, none confirmed, 0 refuted\n"), "{}", of(0, 5));
-        assert!(of(0, 0).contains("\nno candidates, 0 refuted\n"), "{}", of(0, 0));
-        assert!(of(2, 0).contains("\n2 defects confirmed, 0 refuted\n"), "{}", of(2, 0));
-        let short = text(&Summary { wall_seconds: 0.4, ..summary() }, false);
-        assert!(short.starts_with("63 evaluations in 1 generation after generation 0; stopped after 0 s"), "{short}");
+        assert!(
+            of(0, 5).contains("\nfound no defect") && of(0, 5).ends_with(" --out runs/first/triage\n"),
+            "{}",
+            of(0, 5)
+        );
+        assert!(!of(0, 0).contains("seemed slow") && !of(0, 0).contains("triage"), "{}", of(0, 0));
+        assert!(of(2, 0).contains("\nfound 2 defects, "), "{}", of(2, 0));
     }
 
     #[test]
     fn a_run_that_was_interrupted_says_how_it_goes_on() {
-        insta::assert_snapshot!(text(&summary(), true), @r"
-        63 evaluations in 1 generation after generation 0, 62.6 per minute; stopped after 60 s: budget
-        1 defect confirmed, 7 more candidates, 0 refuted
-        result set of 40: mean t-score 1.500, 1 timeout, mean complexity 12.0
+        insta::assert_snapshot!(text(&Summary { variant: "corpus".into(), ..summary() }, true), @r"
+        tried 63 scripts in 60 s; stopped by: budget
         the target refuses 3 of 63 scripts
         warning: the target was killed from outside on 3 of 63 scripts, so these have no result
-        solvers took 96.1 % of the CPU time
-        results: runs/first; to view them: mulstringfuzz report runs/first
-        interrupted; resume with: mulstringfuzz fuzz --resume runs/first
+
+        found 1 defect, a cause that makes t slow:
+        other scripts that seemed slow: 7 not confirmed so far
+
+        next:
+          see the results in a browser: mulstringfuzz report runs/first
+          interrupted; resume with: mulstringfuzz fuzz --resume runs/first
         ");
     }
 
@@ -314,10 +317,14 @@ mod tests {
         for (name, text) in [("instance.smt2", ""), ("reduced.smt2", &instance), ("report.json", report)] {
             fs::write(folder.join(name), text).expect("a file");
         }
-        let first = format!("  001 (assert (= a \"b\")) (assert true) … {}/reduced.smt2", folder.display());
+        let report = format!("      report: {}/report.md", folder.display());
         assert_eq!(
             fuzzed(&summary(), root.path(), false).each_defect(),
-            [&first, "      1 script: `str.at`; stuck in f"]
+            [
+                "  001 (assert (= a \"b\")) (assert true) …",
+                "      cause: `str.at`; stuck in f; seen in 1 script",
+                &report
+            ]
         );
     }
 }
