@@ -3,7 +3,7 @@
 #
 #   scripts/bench.sh                              our own parts (divan); coverage beside gcov and fastcov; traces
 #                                                 beside cat and GNU diff; evaluations beside the naive pipeline
-#   scripts/bench.sh search [PART…] [OPTION…]     the search beside release 6aea6c8 and the floor: docs/reference/speed.md
+#   scripts/bench.sh search [PART…] [OPTION…]     the search beside release 6aea6c8 and the floor: results/speed/README.md
 #   scripts/bench.sh ddsmt DDSMT QUERY…           reduce beside ddSMT (pip install ddsmt==2.0.6): docs/reference/reduce.md
 #   STRINGFUZZ=path/to/a/checkout scripts/bench.sh     also StringFuzz's generator and fuzzer, in scripts per CPU second
 #   YINYANG=path/to/a/venv scripts/bench.sh            also the published TypeFuzz and OpFuzz (pip install yinyang==0.3.0),

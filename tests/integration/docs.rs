@@ -10,6 +10,7 @@ use mulstringfuzz::{ParseOptions, parse};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 
 const PROGRAM: &str = "mulstringfuzz";
+const DOCS: [&str; 3] = ["docs/tutorials", "docs/guides", "docs/reference"];
 
 #[derive(Default)]
 struct Page {
@@ -67,7 +68,7 @@ fn entries(folder: &str) -> impl Iterator<Item = PathBuf> {
 
 fn pages() -> Vec<Page> {
     let results = entries("results").map(|folder| folder.join("README.md"));
-    let all = ["", "docs", "results", "gcov-tools"].into_iter().flat_map(entries).chain(results);
+    let all = ["", "docs", "results", "gcov-tools"].into_iter().chain(DOCS).flat_map(entries).chain(results);
     all.filter(|path| path.is_file() && path.extension().is_some_and(|it| it == "md")).map(|path| read(&path)).collect()
 }
 
@@ -182,13 +183,19 @@ fn every_link_of_the_manual_leads_somewhere() {
 
 #[test]
 fn the_indexes_list_every_page_and_every_result() {
-    for (index, folder, prefix) in [("README.md", "docs", "docs/"), ("results/README.md", "results", "")] {
-        let links = read(&root().join(index)).links;
-        let is_listed =
-            |path: &PathBuf| path.is_dir() || (folder == "docs" && path.extension().is_some_and(|it| it == "md"));
-        for path in entries(folder).filter(is_listed) {
-            let name = format!("{prefix}{}", path.file_name().expect("a name").display());
-            assert!(links.iter().any(|link| link.starts_with(&name)), "{index} does not link to {name}");
+    let pages = DOCS.into_iter().flat_map(entries).filter(|path| path.extension().is_some_and(|it| it == "md"));
+    let results = entries("results").filter(|path| path.is_dir());
+    for (folder, listed) in [("docs", pages.collect::<Vec<_>>()), ("results", results.collect())] {
+        let folder = root().join(folder);
+        let links = read(&folder.join("README.md")).links;
+        for path in listed {
+            let name = path.strip_prefix(&folder).expect("inside").display().to_string();
+            assert!(links.iter().any(|link| link.starts_with(&name)), "{} does not link to {name}", folder.display());
         }
     }
+}
+
+/// The fenced blocks of a tutorial, each with its language.
+pub(crate) fn tutorial(name: &str) -> Vec<(String, String)> {
+    read(&root().join("docs/tutorials").join(name)).blocks
 }

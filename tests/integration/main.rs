@@ -68,6 +68,7 @@ mod users_solvers;
 mod stringfuzz_real;
 mod table1_smoke;
 mod trying_solvers;
+mod tutorials_real;
 mod type_aware;
 mod verbs_alike;
 mod widening;
