@@ -4,6 +4,7 @@ use serde::Deserialize;
 
 use super::causes::Reported;
 use crate::defects::matrix::Matrix;
+use crate::defects::oracle::comparison::Comparison;
 use crate::defects::reports::CauseReport;
 use crate::defects::store::views::REPORT_JSON;
 use crate::solvers::solver::profile::SolverSpec;
@@ -14,6 +15,8 @@ use crate::support::storage::read_json;
 pub(super) struct Releases {
     pub(super) affected: Vec<String>,
     pub(super) unaffected: Vec<String>,
+    /// It answers the script, but not significantly more of its forms than the target does.
+    pub(super) lucky: Option<String>,
 }
 
 impl Releases {
@@ -22,8 +25,12 @@ impl Releases {
         #[derive(Deserialize)]
         struct Report {
             versions: Option<Matrix>,
+            comparison: Option<Comparison>,
         }
-        let (run, mut releases) = (defect.run, Releases::default());
+        let report = read_json::<Report>(&defect.folder.join(REPORT_JSON)).ok().flatten();
+        let (versions, comparison) = report.map(|it| (it.versions, it.comparison)).unwrap_or_default();
+        let lucky = comparison.filter(|it| !it.significant).map(|it| it.other);
+        let (run, mut releases) = (defect.run, Releases { lucky, ..Releases::default() });
         let label = |role: &str, named: &str| {
             let recorded = run.environment.as_ref().and_then(|environment| environment.solvers.get(role));
             let Ok(mut spec) = SolverSpec::parse(named) else { return named.to_owned() };
@@ -36,8 +43,9 @@ impl Releases {
             releases.note(&label("reference", &run.description.reference), false);
         }
         defect.cause.into_iter().for_each(|cause| releases.note_beginning(cause));
-        let report = read_json::<Report>(&defect.folder.join(REPORT_JSON)).ok().flatten();
-        report.and_then(|it| it.versions).iter().for_each(|matrix| releases.note_matrix(matrix));
+        if let Some(matrix) = &versions {
+            releases.note_matrix(matrix);
+        }
         releases
     }
 
@@ -65,7 +73,7 @@ impl Releases {
         let is_same = |known: &String| {
             known == release || known.ends_with(&format!("@{release}")) || release.ends_with(&format!("@{known}"))
         };
-        if !self.affected.iter().chain(&self.unaffected).any(is_same) {
+        if !self.affected.iter().chain(&self.unaffected).chain(&self.lucky).any(is_same) {
             if is_affected { &mut self.affected } else { &mut self.unaffected }.push(release.to_owned());
         }
     }

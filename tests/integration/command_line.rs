@@ -297,6 +297,7 @@ fn generate_and_fuzz_know_the_same_generators() {
     assert_eq!(of_fuzz, kinds);
     assert_one_clear_line(&run(&["generate", "seeds"]).1, &["mulstringfuzz mutate"]);
     assert_one_clear_line(&run(&["fuzz", "--generator", "stringfuzz-random-text"]).1, &["writes no scripts"]);
+    assert_eq!(printed(&["generate", "mixed", "-n", "100", "--dialect", "smtlib-2.5"]).matches("(reset)").count(), 99);
     for kind in kinds.into_iter().filter(|it| !["seeds", "stringfuzz-random-text"].contains(it)) {
         let folder = tempfile::tempdir().expect("a scratch folder");
         printed(&["generate", kind, "-n", "5", "--out", text(folder.path())]);

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::process::Command;
 
 use crate::docs::tutorial;
-use crate::support::folder::Folder;
+use crate::support::folder::{Folder, has};
 
 const INSTALL: (&str, &str) = ("cargo install --locked --path .", "");
 /// Exit code 1 means that defects were found, which is what the tutorials are for.
@@ -90,7 +90,8 @@ fn a_solver_developer_goes_from_a_build_to_an_issue_and_a_nightly_job() {
     let folder = Folder::new(slow, &[]);
     let small = "--seeds a.smt2 --pop 1 --generations 0 --limit 1s --confirm-limit 1s";
     follow("own-build.md", &folder, &[INSTALL, ("--budget 2m", small), ("--budget 1m", small)]);
-    assert!(folder.read("nights/1/report/report.html").contains("../defects/001/flamegraph.svg"));
+    let releases = "<b>Affected:</b> build/z3@5.5.0. <b>Not affected:</b> z3@5.4.2.";
+    has(&folder.read("nights/1/report/report.html"), &["../defects/001/report.md", releases]);
     assert!(folder.path("new-tests").read_dir().expect("tests").count() >= 2);
 }
 

@@ -1,5 +1,6 @@
 //! The two help pages of a subcommand. Both begin with examples. `-h` has one example and the usual options, and `--help` has all.
 
+use clap::builder::PossibleValue;
 use clap::{Arg, Command};
 
 /// The subcommands that have too many options for one screen, each with those that `-h` shows.
@@ -12,6 +13,9 @@ const USUAL: &[(&str, &[&str])] = &[
     ("evaluate", &["no-coverage", "target", "reference", "instrumented", "limit", "jobs", "totals", "json"]),
     ("run", &["scale", "out", "engine", "jobs", "arms", "repeats", "target", "reference", "solver-budget"]),
 ];
+
+/// `-h` leaves out a longer list of the values of an option.
+const MOST_VALUES: usize = 10;
 
 const TEMPLATE: &str = "{about-with-newline}\n{usage-heading} {usage}{after-help}\n\n{all-args}";
 /// Clap would wrap a longer command without a backslash, so that it could not be copied.
@@ -61,8 +65,16 @@ fn with_brief_text(argument: Arg) -> Arg {
     let Some(whole) = argument.get_help().map(ToString::to_string) else { return argument };
     let (text, default) = whole.split_at(whole.find(" [default: ").unwrap_or(whole.len()));
     let brief = format!("{}{default}", text.split_once(". ").map_or(text, |(first, _)| first));
-    let whole = argument.get_long_help().cloned().unwrap_or_else(|| whole.clone().into());
-    argument.help(brief).long_help(whole)
+    let whole = argument.get_long_help().map_or_else(|| whole.clone(), ToString::to_string);
+    let values = argument.get_possible_values();
+    let values: Vec<&str> = values.iter().filter(|it| !it.is_hide_set()).map(PossibleValue::get_name).collect();
+    if values.len() <= MOST_VALUES {
+        return argument.help(brief).long_help(whole);
+    }
+    argument
+        .help(brief)
+        .long_help(format!("{whole}\n\n[possible values: {}]", values.join(", ")))
+        .hide_possible_values(true)
 }
 
 #[cfg(test)]

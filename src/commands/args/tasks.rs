@@ -17,7 +17,7 @@ const TASKS: [(&str, &[&str]); 5] = [
 const START: &str = "  mulstringfuzz setup z3 cvc5 z3seq cvc4
   mulstringfuzz fuzz --target z3 --reference cvc5 --budget 10m
 The first command downloads solvers. The second searches for scripts on which
-Z3 is slow and cvc5 is not. If you have a slow script already, see `explain -h`.";
+Z3 is slow and cvc5 is not. If you have a slow script already, see `triage -h`.";
 
 /// The heading of clap's own `help`, and of any subcommand that no task lists.
 const OTHER: &str = "Other";

@@ -23,7 +23,8 @@ use crate::support::stderr::say;
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
 Examples:
-  mulstringfuzz experiment run table1 --scale smoke   # a built-in experiment; or a specification file
+  # the paper's Table I, at a scale that only shows that everything works
+  mulstringfuzz experiment run table1 --scale smoke
   mulstringfuzz experiment status
   mulstringfuzz experiment tables --format latex";
 
@@ -40,6 +41,7 @@ pub struct ExperimentArgs {
 #[derive(Clone, Debug, clap::Subcommand)]
 pub enum Action {
     /// Run an experiment, or resume an interrupted one
+    #[command(after_help = EXAMPLES)]
     Run(Box<run::RunArgs>),
     /// Show the progress of an experiment
     Status(status::StatusArgs),

@@ -40,10 +40,10 @@ pub struct ExplainArgs {
     /// The instrumented build of the target [default: NAME-gcov at the target's version, if it is installed]
     #[arg(long, value_name = "SOLVER", help_heading = "Solvers")]
     pub instrumented: Option<SolverSpec>,
-    /// CPU time of each run on FILE and on its scaled copies
+    /// CPU time of each solver run on FILE and on its scaled copies
     #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration, help_heading = "Limits")]
     pub limit: Duration,
-    /// CPU time of each run that counts lines
+    /// CPU time of each solver run that counts lines
     #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration, help_heading = "Limits")]
     pub observe_limit: Duration,
     /// A resource limit for those runs, in the target's own units (Z3: rlimit). It makes counts repeatable, but may end

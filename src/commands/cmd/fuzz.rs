@@ -102,8 +102,8 @@ pub(crate) struct Arguments {
     /// coverage; else corpus]
     #[arg(long, value_name = "VARIANT", help_heading = SEARCH)]
     pub(crate) variant: Option<Variant>,
-    /// The scripts to generate: strings, a logic such as qf-bv, or all for every theory. `generate --help` describes each
-    /// name; seeds only mutates --seeds [default: strings]
+    /// The scripts to generate: strings, a logic such as qf-bv, or all for every theory. `generate --help` describes the
+    /// names; a search also adds other scripts of the logic, and seeds only mutates --seeds [default: strings]
     #[arg(long, value_name = "NAME", value_parser = generators(), help_heading = SEARCH)]
     pub(crate) generator: Option<String>,
     /// Also mutate this script, or those below this folder. - is standard input
@@ -114,7 +114,7 @@ pub(crate) struct Arguments {
     #[arg(long, value_name = "PATH", conflicts_with_all = ["resume", "no_learn"], help_heading = SEARCH)]
     pub(crate) known: Vec<PathBuf>,
     /// Do not learn what makes candidates slow. Otherwise the run learns the pattern of each defect once, and leaves it
-    /// out of nine of ten scripts from then on, which the paper does not do
+    /// out of most scripts from then on, which the paper does not do
     #[arg(long, help_heading = SEARCH)]
     pub(crate) no_learn: bool,
     /// The random seed [default: 0, or one more than that of the --known runs]

@@ -69,7 +69,7 @@ pub struct HuntArgs {
     /// still computed by the built-in evaluator
     #[arg(long, value_name = "SOLVER", help_heading = QUESTIONS)]
     pub models_from: Option<SolverSpec>,
-    /// CPU time of each run. Without it, STORM stops slow instances early [default: up to 2s for STORM, 8s for mutants,
+    /// CPU time of each solver run. Without it, STORM stops slow instances early [default: up to 2s for STORM, 8s for mutants,
     /// else 2s]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = QUESTIONS)]
     pub limit: Option<Duration>,

@@ -43,7 +43,7 @@ pub struct MatrixArgs {
     /// finding's assignment.smt2 shows that its script is satisfiable
     #[arg(long)]
     pub answers: bool,
-    /// CPU time of each run
+    /// CPU time of each solver run
     #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration, help_heading = "Limits")]
     pub limit: Duration,
     /// Runs at once

@@ -34,7 +34,7 @@ pub struct SimilarityArgs {
     /// [like=NAME]"
     #[arg(long, value_name = "SOLVER", default_value = "z3str3")]
     pub target: SolverSpec,
-    /// CPU time of each run
+    /// CPU time of each solver run
     #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration)]
     pub limit: Duration,
     /// Scripts to run at once

@@ -19,6 +19,9 @@ use crate::support::number::positive;
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
 Examples:
+  # the cause of one slow script
+  mulstringfuzz triage slow.smt2 --target z3 --reference cvc5 --out cause
+  # all that a run has found
   mulstringfuzz triage runs/z3 --out triaged
   # scripts of others, and whether an older version is slow as well
   mulstringfuzz triage benchmarks --also z3@4.13.4 --target z3@5.4.1 --reference cvc5@1.4.2 --limit 2s --out triaged";

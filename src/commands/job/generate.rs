@@ -15,7 +15,7 @@ use crate::smt::generator::{Generator, STRINGS, logic_of};
 use crate::smt::operator::declarations::drop_unused;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::printer::{PrintOptions, print_into};
+use crate::smt::smtlib::printer::{PrintOptions, print, print_into};
 use crate::smt::smtlib::script::Script;
 use crate::support::random::{pick, rng_for};
 
@@ -45,16 +45,21 @@ pub fn write(batch: &Batch, dialect: Dialect, generator: &dyn Generator) -> anyh
 /// # Errors
 /// As [`write()`]; a dialect that has no such scripts.
 pub(crate) fn write_general(batch: &Batch, dialect: Dialect, generator: &str) -> anyhow::Result<()> {
+    /// An older dialect cannot spell some scripts, so others are drawn.
+    const ATTEMPTS: usize = 100;
     let general = General::unasked(generator, &fragment(dialect));
     batch.write(
         || (),
         |(), number, text| {
             let rng = &mut rng_for(batch.seed, 0, number as u32);
-            let family = pick(rng, &general.families);
-            let family = family.with_context(|| format!("{dialect} has no {generator}: leave out --dialect"))?;
-            let mut script = family.script(|_| true, rng);
-            drop_unused(&mut script);
-            Ok(print_into(text, &script, dialect, &PrintOptions::default())?)
+            let mut printed = |_| {
+                let mut script = pick(rng, &general.families)?.script(|_| true, rng);
+                drop_unused(&mut script);
+                print(&script, dialect, &PrintOptions::default()).ok()
+            };
+            let script = (0..ATTEMPTS).find_map(&mut printed);
+            text.push_str(&script.with_context(|| format!("{dialect} cannot spell {generator}: leave out --dialect"))?);
+            Ok(())
         },
     )
 }

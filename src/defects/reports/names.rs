@@ -7,14 +7,26 @@ use crate::support::markdown::plain;
 
 /// The text with `build/z3@5.5.0` for `/home/me/z3/build/z3@5.5.0`, and with further folders where two builds need them.
 pub(crate) fn with_short_names(text: &str, solvers: &[&str]) -> String {
-    let specs = solvers.iter().filter_map(|it| SolverSpec::parse(it).ok());
-    let mut paths: Vec<String> = specs.filter(SolverSpec::is_path).map(|it| it.name).collect();
-    // One path may be the end of another.
-    paths.sort_by_key(|path| std::cmp::Reverse(path.len()));
+    let paths = paths_of(solvers);
     paths.iter().fold(text.to_owned(), |text, path| {
         let short = shortest(Path::new(path), &paths).display().to_string();
         text.replace(&format!("{}@", plain(path)), &format!("{}@", plain(&short)))
     })
+}
+
+/// The end of `solver` that [`with_short_names`] leaves, for text that is not Markdown.
+pub(crate) fn short_name<'a>(solver: &'a str, solvers: &[&str]) -> &'a str {
+    let paths = paths_of(solvers);
+    let short = |path: &String| solver.strip_prefix(path.strip_suffix(shortest(Path::new(path), &paths).to_str()?)?);
+    paths.iter().find(|path| solver.starts_with(*path)).and_then(short).unwrap_or(solver)
+}
+
+/// Those of the solvers that are builds, the longest first, because one path may be the end of another.
+fn paths_of(solvers: &[&str]) -> Vec<String> {
+    let specs = solvers.iter().filter_map(|it| SolverSpec::parse(it).ok());
+    let mut paths: Vec<String> = specs.filter(SolverSpec::is_path).map(|it| it.name).collect();
+    paths.sort_by_key(|path| std::cmp::Reverse(path.len()));
+    paths
 }
 
 /// The end of a path in which no other one ends. It keeps one folder, so that it differs from a release's name.

@@ -32,3 +32,5 @@ pub(crate) const CONFIRMATION: &str = "confirmation.jsonl";
 pub(crate) const CONFIRMED: &str = "confirmation.script";
 /// The start of the `reason` of a candidate that is a witness of a defect.
 pub(crate) const HAS_CAUSE: &str = "it has the cause of defect";
+/// The reason of a candidate with a known cause has these words.
+pub(crate) const THE_KNOWN: &str = "the known";

@@ -78,7 +78,7 @@ fn cells(one: &Suspicion<'_>) -> Vec<Cell> {
     let bound = if is_timeout(&one.target) { "\u{2265}\u{202f}" } else { "" };
     vec![
         Cell::html(state),
-        Cell::tight(&format!("{} #{}", one.run.label, record.id)),
+        Cell::tight(&format!("{} #{}", one.run.name, record.id)),
         Cell::number(&time(&one.target), one.target.seconds),
         Cell::number(&time(&one.reference), one.reference.seconds),
         Cell::number(&format!("{bound}{}", grouped(one.ratio(), 0)), one.ratio()),

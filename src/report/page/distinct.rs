@@ -55,9 +55,13 @@ pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
     let open: Vec<_> = causes::unconfirmed(study).map(|it| vec![it]).collect();
     folded(out, &format!("Not confirmed, and not counted: {}", count(open.len(), "possible cause")), &open);
     let stopped = study.runs().filter(|run| run.triaged.as_ref().is_some_and(|triaged| triaged.stopped.is_some()));
-    let stopped: Vec<&str> = stopped.map(|run| run.label.as_str()).collect();
+    let stopped: Vec<&str> = stopped.map(|run| run.name.as_str()).collect();
     if !stopped.is_empty() {
-        let _ = writeln!(out, "<p class=\"quiet\">The triage was stopped early: {}.</p>", escape(&stopped.join(", ")));
+        let _ = writeln!(
+            out,
+            "<p class=\"quiet\">Runs whose triage was stopped early: {}.</p>",
+            escape(&stopped.join(", "))
+        );
     }
 }
 
@@ -66,14 +70,14 @@ fn write_defect(out: &mut String, cause: &[Reported<'_>], study: &Study, page: &
     let Some((defect, others)) = cause.split_first() else { return };
     let name = |it: &Reported<'_>| match study.runs().count() {
         1 => format!("{:03}", it.number),
-        _ => format!("{:03} of {}", it.number, escape(&it.run.label)),
+        _ => format!("{:03} of {}", it.number, escape(&it.run.name)),
     };
     let summary = defect.cause.map(|it| format!(": {}", prose(&it.summary))).unwrap_or_default();
     let _ = write!(out, "<article><h3>{}{summary}</h3>", name(defect));
     copyable(out, "smt", &smt::highlight(defect.script));
     let _ = write!(out, "<p>{}</p>", facts(cause).join(" "));
     if defect.triaged.is_none_or(Distinct::is_confirmed) {
-        write_releases(out, &Releases::of(defect));
+        write_releases(out, &Releases::of(defect), study);
     }
     write_links(out, defect, page);
     if !others.is_empty() {
@@ -97,12 +101,18 @@ fn facts(cause: &[Reported<'_>]) -> Vec<String> {
     let members = |it: &Reported<'_>| it.cause.map(|it| it.joined.len()).or(it.triaged.map(|it| it.members.len()));
     let scripts: usize = cause.iter().map(|it| members(it).unwrap_or(1)).sum();
     let stuck = report.and_then(|it| it.function.as_ref());
-    let ratio = triaged.map(|it| it.severity.ratio).filter(|ratio| *ratio > 0.0);
+    let behaviour = triaged.map(|it| match (it.is_confirmed(), it.severity.class, it.severity.ratio) {
+        (false, ..) => format!("Its state is: {}.", it.label()),
+        (_, 1, _) => "The target answers <code>unknown</code>.".to_owned(),
+        (_, 2, _) => "Some random seeds avoid it.".to_owned(),
+        (_, _, ratio @ 2.0..) => format!("The reference is over {} times as fast.", grouped(ratio, 0)),
+        _ => String::new(),
+    });
     let like = triaged.and_then(|it| it.like.as_ref());
     [
         stuck.map(|name| format!("The target is stuck in <code>{}</code>.", escape(name))),
-        ratio.map(|ratio| format!("It takes over {} times as long as the reference.", grouped(ratio, 0))),
-        Some(format!("Seen in {}; {}.", count(scripts, "script"), triaged.map_or("confirmed", Distinct::label))),
+        behaviour,
+        Some(format!("Seen in {}.", count(scripts, "script"))),
         like.map(|like| format!("Probably the same as {:03}: {}.", like.number, prose(&like.because))),
     ]
     .into_iter()
@@ -110,13 +120,19 @@ fn facts(cause: &[Reported<'_>]) -> Vec<String> {
     .collect()
 }
 
-fn write_releases(out: &mut String, Releases { affected, unaffected }: &Releases) {
-    let rest = match (affected.len(), unaffected.len()) {
-        (1, 0) => "No other release was compared.".to_owned(),
-        (_, 0) => String::new(),
-        _ => format!("<b>Not affected:</b> {}.", escape(&unaffected.join(", "))),
-    };
-    let _ = write!(out, "<p><b>Affected:</b> {}. {rest}</p>", escape(&affected.join(", ")));
+fn write_releases(out: &mut String, Releases { affected, unaffected, lucky }: &Releases, study: &Study) {
+    let list =
+        |names: &[String]| escape(&names.iter().map(|it| study.short(it)).collect::<Vec<_>>().join(", ")).into_owned();
+    let _ = write!(out, "<p><b>Affected:</b> {}.", list(affected));
+    if !unaffected.is_empty() {
+        let _ = write!(out, " <b>Not affected:</b> {}.", list(unaffected));
+    }
+    if lucky.is_some() {
+        let _ = write!(out, " The difference to {} may be luck.", list(lucky.as_slice()));
+    } else if affected.len() + unaffected.len() == 1 {
+        out.push_str(" No other release was compared.");
+    }
+    out.push_str("</p>");
 }
 
 /// Only files that exist are linked: a triage may end before it has sampled the stack.

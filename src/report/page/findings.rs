@@ -41,7 +41,7 @@ pub(super) fn write(out: &mut String, study: &Study) {
     if distinct < found.len() {
         let _ = writeln!(
             out,
-            "<p>The top of the page counts {distinct}: the others are duplicates, or show no wrong result.</p>"
+            "<p>The top of the page counts {distinct}: the others are duplicates, or prove no particular solver wrong.</p>"
         );
     }
     if found.len() > SHOWN {
@@ -58,7 +58,7 @@ pub(super) fn write(out: &mut String, study: &Study) {
 fn cells(run: &Run, Finding { defect, .. }: &Finding) -> Vec<Cell> {
     vec![
         Cell::tight(defect.kind.name()),
-        Cell::tight(&format!("{} {}", run.label, defect.number)),
+        Cell::tight(&format!("{} {}", run.name, defect.number)),
         Cell::tight(defect.like.as_deref().unwrap_or_default()),
         Cell::text(&defect.solvers.join(", ")),
         Cell::text(&defect.because),

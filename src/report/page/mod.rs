@@ -88,10 +88,10 @@ fn title(study: &Study) -> String {
     if let [only] = study.experiments.as_slice() {
         return only.folder.plan.title.clone();
     }
-    let (target, reference) = study.solvers();
+    let (target, reference) = study.short_solvers();
     let (arms, runs) = (study.arms.len(), study.runs().count());
     let what = match (arms, runs) {
-        (1, 1) => format!("run {}", study.runs().next().map_or("", |run| run.label.as_str())),
+        (1, 1) => format!("run {}", study.runs().next().map_or("", |run| run.name.as_str())),
         (1, _) => format!("{runs} runs"),
         _ => format!("{arms} arms, {runs} runs"),
     };
@@ -259,7 +259,7 @@ fn run_cells(arm: &str, run: &Run) -> Vec<Cell> {
     let seconds = run.solver_seconds();
     let evaluations = run.sums.count;
     vec![
-        Cell::text(&run.label),
+        Cell::text(&run.name),
         Cell::text(arm),
         Cell::text(run.variant()),
         Cell::number(&run.description.seed.to_string(), run.description.seed as f64),

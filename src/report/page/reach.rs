@@ -15,7 +15,7 @@ const MOST_SCOPES: usize = 20;
 /// Writes nothing for a run without block coverage.
 pub(super) fn write(out: &mut String, run: &Run) {
     let Some(Reached { code, missed, .. }) = &run.reached else { return };
-    let _ = writeln!(out, "<p>{}: {}</p>", escape(&run.label), escape(code));
+    let _ = writeln!(out, "<p>{}: {}</p>", escape(&run.name), escape(code));
     let Some(missed) = missed else { return };
     let _ = write!(out, "<details class=\"fold\"><summary>{}</summary>", escape(missed));
     let unreached = run.changed.iter().filter(|it| !it.reached);

@@ -126,7 +126,7 @@ fn sentence(study: &Study) -> String {
         1 => format!("1 wrong answer, model or crash was found, in {whose}"),
         count => format!("{count} wrong answers, models or crashes were found, in {whose}"),
     };
-    let targets = study.distinct(|run| run.description.target.clone());
+    let targets = study.distinct(|run| study.short(&run.description.target).to_owned());
     format!("{} {} {slow}; {wrong}.", targets.join(" and "), if targets.len() == 1 { "has" } else { "have" })
 }
 
@@ -184,7 +184,7 @@ fn limits(run: &Run) -> String {
 
 fn warnings(study: &Study) -> Vec<String> {
     let mut warnings = Vec::new();
-    let labels = |runs: Vec<&Run>| runs.iter().map(|run| run.label.as_str()).collect::<Vec<_>>().join(", ");
+    let labels = |runs: Vec<&Run>| runs.iter().map(|run| run.name.as_str()).collect::<Vec<_>>().join(", ");
     let unfinished: Vec<&Run> = study.runs().filter(|run| run.summary.is_none()).collect();
     if !unfinished.is_empty() {
         warnings.push(format!("Not finished; shown as far as recorded: {}.", labels(unfinished)));
@@ -205,7 +205,7 @@ fn warnings(study: &Study) -> Vec<String> {
     }
     for run in study.runs() {
         if run.stride > 1 {
-            let (label, stride) = (&run.label, run.stride);
+            let (label, stride) = (&run.name, run.stride);
             warnings.push(format!(
                 "{label} is long: the scatter plot and the operators show one generation of {stride}. Totals count all."
             ));
@@ -222,12 +222,12 @@ fn warnings(study: &Study) -> Vec<String> {
             (share(&|_, result| result == crashed), "the target crashed in"),
         ] {
             if share > MANY_INVALID {
-                warnings.push(format!("{}: {what} {} % of the evaluations.", run.label, short(100.0 * share)));
+                warnings.push(format!("{}: {what} {} % of the evaluations.", run.name, short(100.0 * share)));
             }
         }
         if let Some(summary) = run.summary.as_ref().filter(|all| all.solver_share < LOW_SOLVER_SHARE) {
             let share = short(100.0 * summary.solver_share);
-            warnings.push(format!("{}: only {share} % of the CPU time went into the solvers.", run.label));
+            warnings.push(format!("{}: only {share} % of the CPU time went into the solvers.", run.name));
         }
     }
     let mut differ = |what: &str, values: Vec<String>| {

@@ -44,7 +44,9 @@ impl Axes {
         let begun = || study.runs().filter(|run| !run.members.is_empty());
         let preferred = || [TimeAndLines, WorkAndBlocks, TimeAndBlocks, WorkAndCounters].into_iter();
         let of_all = preferred().find(|axes| begun().all(|run| axes.are_measured_by(run)));
-        of_all.or_else(|| preferred().find(|axes| begun().any(|run| axes.are_measured_by(run)))).unwrap_or(Axes::Time)
+        // Not the work, because the other runs share the plot of time against complexity.
+        let of_some = || preferred().find(|axes| !axes.has_work() && begun().any(|run| axes.are_measured_by(run)));
+        of_all.or_else(of_some).unwrap_or(Axes::Time)
     }
 
     fn are_measured_by(self, run: &Run) -> bool {
@@ -85,13 +87,13 @@ pub(super) fn figures(study: &Study) -> [Figure; 4] {
     let by_work = measured.has_work();
     let figure = |name, title, caption: String, axes: Option<(usize, usize)>| {
         let has_coverage = axes != Some((0, 2));
-        let points = if has_coverage || by_work { &whole } else { &all };
+        let points = if has_coverage { &whole } else { &all };
         let drawing = match axes {
             _ if points.is_empty() => {
                 Err("No population is complete yet: a run writes its first one at the end of generation 0.".into())
             }
             _ if has_coverage && measured == Axes::Time => {
-                Err("No run measured coverage, so the front has two objectives.".into())
+                Err("The runs have no common measure of coverage, so the front has two objectives.".into())
             }
             None => Ok(in_space(study, points)),
             Some((x, y)) => Ok(projection(study, points, x, y)),
@@ -145,7 +147,7 @@ pub(in crate::report) fn source(study: &Study) -> String {
         Axes::Time => "",
     };
     let lacking = study.runs().filter(|run| !run.members.is_empty() && !measured.are_measured_by(run));
-    let lacking = match lacking.map(|run| run.label.as_str()).collect::<Vec<_>>().join(", ") {
+    let lacking = match lacking.map(|run| run.name.as_str()).collect::<Vec<_>>().join(", ") {
         none if none.is_empty() => none,
         runs => format!(" The plots with coverage leave out the runs that did not measure it this way: {runs}."),
     };

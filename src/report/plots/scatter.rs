@@ -25,7 +25,7 @@ fn evaluations(study: &Study) -> Vec<(f64, f64)> {
 /// The figure.
 pub(super) fn figure(study: &Study) -> Figure {
     let points = evaluations(study);
-    let (target, reference) = study.solvers();
+    let (target, reference) = study.short_solvers();
     let mut drawing = Err("The target has not accepted any evaluated script yet.".to_owned());
     let mut thinned = String::new();
     if !points.is_empty() {
@@ -63,7 +63,7 @@ fn limits(study: &Study) -> Vec<f64> {
 }
 
 fn draw(study: &Study, points: &[(f64, f64)]) -> (Drawing, Thinned) {
-    let (target, reference) = study.solvers();
+    let (target, reference) = study.short_solvers();
     let results: Vec<_> = study.runs().flat_map(Run::results).collect();
     let times = points.iter().flat_map(|(x, y)| [*x, *y]);
     let times = times.chain(results.iter().flat_map(|member| [member.target_seconds, member.reference_seconds]));

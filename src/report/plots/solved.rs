@@ -89,7 +89,7 @@ fn reference_stroke(arm: usize) -> Stroke {
 /// The distribution of the target's times.
 pub(super) fn cdf_figure(study: &Study) -> Figure {
     let pools = pools(study);
-    let (target, _) = study.solvers();
+    let (target, _) = study.short_solvers();
     Figure {
         name: "cdf",
         title: "Distribution of the target's solving times",
@@ -142,7 +142,7 @@ pub(super) fn cactus_figure(study: &Study) -> Figure {
     for pool in &mut pools {
         pool.members.retain(|member| member.reference_result != SKIPPED);
     }
-    let (target, reference) = study.solvers();
+    let (target, reference) = study.short_solvers();
     Figure {
         name: "cactus",
         title: "Instances solved by target and reference",
@@ -162,7 +162,7 @@ fn draw_cactus(study: &Study, pools: &[Pool]) -> Drawing {
     let x = Axis::new("instances solved [count]", Scale::linear_up_to(counts));
     let mut legend = Vec::new();
     for (number, arm) in study.arms.iter().enumerate() {
-        let (target, reference) = study.solvers();
+        let (target, reference) = study.short_solvers();
         let prefix = if study.compares() { format!("{}: ", study.label(arm)) } else { String::new() };
         legend.push(line_entry(number, &format!("{prefix}{target}")));
         let swatch = Swatch::Line(reference_stroke(number));

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use super::run::Run;
+use crate::defects::reports::names::short_name;
 use crate::experiments::{ExperimentFolder, names as layout};
 use crate::report::error::ReportError;
 use crate::report::figure::png::Letters;
@@ -143,6 +144,18 @@ impl Study {
         let has_several = self.runs().any(|run| !run.description.further_references.is_empty());
         let reference = if has_several { "references" } else { one(|run| &run.description.reference, "reference") };
         (one(|run| &run.description.target, "target"), reference)
+    }
+
+    /// The same as readers see them.
+    pub(crate) fn short_solvers(&self) -> (&str, &str) {
+        let (target, reference) = self.solvers();
+        (self.short(target), self.short(reference))
+    }
+
+    /// A solver's name. A build has only as much of its path as tells it from the others.
+    pub(crate) fn short<'a>(&self, solver: &'a str) -> &'a str {
+        let all = self.runs().flat_map(|run| [run.description.target.as_str(), &run.description.reference]);
+        short_name(solver, &all.collect::<Vec<_>>())
     }
 
     /// All different values that runs have, in ascending order.

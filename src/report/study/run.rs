@@ -59,6 +59,8 @@ pub struct Run {
     /// When it came upon its distinct defects, of an experiment's run whose triage is over.
     pub discovery: Option<Discovery>,
     by_id: BTreeMap<u32, usize>,
+    /// Its label as the page shows it, in which the paper's search is `paper`.
+    pub(in crate::report) name: String,
     /// Over all evaluations.
     pub(in crate::report) sums: Sums,
     /// One generation of so many is in the sample; 1 if all are.
@@ -137,7 +139,9 @@ impl Run {
         let counts_by_triage = triaged.is_some() && !(has_defects && root.join(names::STORE).is_file());
         let work =
             if description.compares_work() { work_in(root, |id| wanted.contains(&id))? } else { BTreeMap::new() };
+        let repeat = label.strip_prefix(description.variant.name()).filter(|rest| rest.starts_with('/'));
         Ok(Run {
+            name: repeat.map_or_else(|| label.clone(), |repeat| format!("{}{repeat}", description.variant.label())),
             work,
             shares: match Census::read(root)? {
                 Some(census) => shares(&read_rows(&root.join(names::POPULATIONS))?, &census.causes),

@@ -290,7 +290,7 @@ fn distinct_defects_come_first_reduced_and_what_was_found_is_folded() {
     let (_, page) = report(&[&root], &root.join("report"));
     let place = |text: &str| page.find(text).unwrap_or_else(|| panic!("{text}"));
     assert!(page.contains("has 1 confirmed performance defect;") && page.contains("<b>1</b><span>confirmed defect<"));
-    assert!(page.contains("<article><h3>001</h3>") && page.contains("The triage was stopped early: run."));
+    assert!(page.contains("<article><h3>001</h3>") && page.contains("whose triage was stopped early: run."));
     let order = [
         "small1",
         "large001",
@@ -303,7 +303,7 @@ fn distinct_defects_come_first_reduced_and_what_was_found_is_folded() {
     assert!(order.windows(2).all(|pair| place(pair[0]) < place(pair[1])), "the reduced instance comes first");
     assert!(page.contains("Found as 001, 004.") && page.contains("Probably the same as 001: the same operators"));
     assert!(before.contains("0 confirmed, ") && !page.contains("0 confirmed, "));
-    assert!(page.contains("stable") && page.contains("not tried"));
+    assert!(page.contains("over 412 times as fast") && page.contains("not tried"));
     let triage = fs::read_to_string(root.join("triage/triage.json")).unwrap();
     let list: serde_json::Value = serde_json::from_str(&triage).unwrap();
     fs::write(root.join("triage/triage.json"), list["defects"].to_string()).unwrap();
@@ -334,6 +334,13 @@ fn a_defect_links_to_the_files_that_it_has_and_shows_its_releases() {
             ", z3@3. <b>Not affected:</b> z3@1.",
         ],
     );
+    let comparison = serde_json::json!({
+        "other": "z3@1", "forms": 10, "are_seeds": true, "limit_seconds": 1.0, "target_fails": 6, "other_fails": 4,
+        "significant": false,
+    });
+    let json = serde_json::json!({ "versions": versions, "comparison": comparison }).to_string();
+    fs::write(root.join("triage/clusters/001/report.json"), json).unwrap();
+    assert!(page().contains("The difference to z3@1 may be luck.") && !page().contains("Not affected"));
 }
 
 #[test]

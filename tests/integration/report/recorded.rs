@@ -17,7 +17,7 @@ const PLAN: &str = "title = '<b>two arms</b>'\nreproduces = ''\nbaseline = 'defa
     compute = ['results', 'comparison']\nscale = 'test'\nseed = 1\nrepeats = 2\nmeasure-limit = '10s'\n\
     [settings]\npopulation = 12\ngenerations = 5\n\
     [[arm]]\nname = 'stringfuzz'\nlabel = 'StringFuzz'\nsettings = { variant = 'stringfuzz' }\n\
-    [[arm]]\nname = 'default'\n";
+    [[arm]]\nname = 'default'\nsettings = { variant = 'default' }\n";
 
 /// Makes a finished run with a limit of 5 s and these lines of settings.
 pub(crate) fn make_run_with(root: &Path, settings: &str) {

@@ -1,25 +1,50 @@
 //! What `fuzz` prints at its end: how the search went, what it found, and what to do next.
 
 use std::io::Write;
+use std::time::Duration;
 
 use super::Fuzzed;
 use super::earlier::Earlier;
 use crate::commands::job::instances::instances_in;
 use crate::defects::hunt::outcome::names::HELPERS;
-use crate::defects::store::views::{HAS_CAUSE, REPORT, causes_in, withdrawn_in};
+use crate::defects::reports::names::short_name;
+use crate::defects::store::views::{HAS_CAUSE, REPORT, THE_KNOWN, causes_in, withdrawn_in};
+use crate::fuzzing::campaign::StopReason;
 use crate::fuzzing::record::blocks::Reached;
-use crate::fuzzing::record::format::{Aftermath, EvaluationRow, Summary};
+use crate::fuzzing::record::format::{Aftermath, DefectState, EvaluationRow, Summary};
 use crate::fuzzing::record::read_config;
 use crate::fuzzing::record::read_records;
 use crate::fuzzing::search::Variant;
 use crate::smt::smtlib::printer::assertions_in_brief;
 use crate::solvers::solver::installed::is_same_file;
+use crate::support::duration::format_duration;
 use crate::support::number::counted;
 use crate::support::shell::quote;
 use crate::support::storage::{each_row, names};
 
 /// Distinct defects that are listed one by one.
 const MOST_LISTED: usize = 20;
+
+/// What became of the candidates that are no defect of their own.
+#[derive(Clone, Copy)]
+struct Others {
+    explained: u64,
+    unconfirmed: u64,
+    unexamined: u64,
+}
+
+impl Others {
+    fn line(self) -> Option<String> {
+        let shares = [
+            (self.explained, "with a cause already found"),
+            (self.unconfirmed, "failed a closer check"),
+            (self.unexamined, "not examined yet"),
+        ];
+        let shares: Vec<_> =
+            shares.iter().filter(|it| it.0 > 0).map(|(count, what)| format!("{count} {what}")).collect();
+        (!shares.is_empty()).then(|| format!("other scripts that seemed slow: {}", shares.join(", ")))
+    }
+}
 
 impl Fuzzed {
     /// Prints the summary, as JSON or for people.
@@ -43,14 +68,14 @@ impl Fuzzed {
         searched.extend(self.trivial());
         searched.extend(self.trouble());
 
-        let mut found = vec![self.defects()];
+        let (mut found, others) = (vec![self.defects()], self.other_candidates());
         found.extend(self.each_defect());
-        found.extend(self.candidates());
+        found.extend(others.line());
         let withdrawn = withdrawn_in(&self.root.join(names::TRIAGE));
         found.extend(withdrawn.iter().map(|(number, why)| format!("defect {number:03} is withdrawn: {why}")));
         found.extend(self.known());
         found.extend(self.wrong_answers());
-        [searched, found, self.next()].map(|lines| lines.join("\n") + "\n").join("\n")
+        [searched, found, self.next(others)].map(|lines| lines.join("\n") + "\n").join("\n")
     }
 
     fn search(&self) -> String {
@@ -66,27 +91,28 @@ impl Fuzzed {
     }
 
     fn defects(&self) -> String {
-        let Summary { defects, target, .. } = &self.summary;
+        let Summary { defects, target, reference, .. } = &self.summary;
+        let target = short_name(target, &[target, reference]);
         match *defects as usize {
             0 => format!("found no defect: {target} was not confirmed to be slow on any new script"),
-            1 => format!("found 1 defect, a cause that makes {target} slow:"),
-            count => format!("found {count} defects, different causes that make {target} slow:"),
+            1 => format!("found 1 defect, a cause that makes {target} slow or give up:"),
+            count => format!("found {count} defects, each a cause that makes {target} slow or give up:"),
         }
     }
 
-    /// What became of the slow scripts that are no defect of their own.
-    fn candidates(&self) -> Option<String> {
-        let Summary { candidates, refuted, .. } = &self.summary;
-        let records = if *candidates > 0 { read_records(&self.root).unwrap_or_default() } else { Vec::new() };
-        let copies = records.iter().filter(|(_, it)| it.reason.starts_with(HAS_CAUSE)).count() as u64;
-        let shares = [
-            (copies, "with the cause of a defect"),
-            (candidates.saturating_sub(copies), "not confirmed so far"),
-            (*refuted, "ruled out by a closer check"),
-        ];
-        let shares: Vec<String> =
-            shares.iter().filter(|it| it.0 > 0).map(|(count, what)| format!("{count} {what}")).collect();
-        (!shares.is_empty()).then(|| format!("other scripts that seemed slow: {}", shares.join(", ")))
+    fn other_candidates(&self) -> Others {
+        let Summary { candidates, refuted, .. } = self.summary;
+        let records = if candidates > 0 { read_records(&self.root).unwrap_or_default() } else { Vec::new() };
+        let open =
+            records.iter().filter(|(_, it)| it.state == DefectState::Candidate).map(|(_, it)| it.reason.as_str());
+        let count = |is_one: fn(&str) -> bool| open.clone().filter(|reason| is_one(reason)).count() as u64;
+        let explained = count(|reason| reason.starts_with(HAS_CAUSE) || reason.contains(THE_KNOWN));
+        let examined = count(|reason| !reason.is_empty());
+        Others {
+            explained,
+            unconfirmed: examined - explained + refuted,
+            unexamined: candidates.saturating_sub(examined),
+        }
     }
 
     /// Which of the known defects are fixed now.
@@ -148,10 +174,10 @@ impl Fuzzed {
             _ => format!("found {count} wrong answers, invalid models or crashes{whose}, see {}", hunt.display()),
         };
         let some = |count: &Option<u64>| count.filter(|count| *count > 0).map(|count| count as usize);
-        let others = some(other_findings).map(|count| format!("{} without a wrong result", counted(count, "finding")));
+        let others =
+            some(other_findings).map(|count| format!("{} with no solver proven wrong", counted(count, "finding")));
         let alike = some(alike_findings).map(|count| counted(count, "probable duplicate"));
-        let unjudged =
-            some(unjudged_suspects).map(|count| format!("{} not checked", counted(count, "doubtful answer")));
+        let unjudged = some(unjudged_suspects).map(|count| format!("{} not checked", counted(count, "suspect answer")));
         let helpers = hunt.join(HELPERS).is_dir().then(|| format!("findings about helper solvers in {HELPERS}/"));
         let rest: Vec<String> = [others, alike, unjudged, helpers].into_iter().flatten().collect();
         let rest = (!rest.is_empty()).then(|| format!("  not counted, in {}: {}", hunt.display(), rest.join(", ")));
@@ -196,8 +222,8 @@ impl Fuzzed {
         lines
     }
 
-    fn next(&self) -> Vec<String> {
-        let Summary { defects, candidates, aftermath, .. } = &self.summary;
+    fn next(&self, others: Others) -> Vec<String> {
+        let Summary { defects, aftermath, .. } = &self.summary;
         let root = quote(&self.root.display().to_string());
         let list = aftermath.triage.as_ref().filter(|_| *defects > 0).map(|list| self.root.join(list));
         let mut lines = vec!["next:".to_owned()];
@@ -205,126 +231,22 @@ impl Fuzzed {
         lines.push(format!("  see the results in a browser: mulstringfuzz report {root}"));
         if self.is_interrupted {
             lines.push(format!("  interrupted; resume with: mulstringfuzz fuzz --resume {root}"));
-        } else if *defects == 0 && *candidates > 0 {
+        } else if *defects == 0 && others.unexamined > 0 {
             let out = quote(&self.root.join(names::TRIAGE).display().to_string());
             lines.push(format!("  check the slow scripts: mulstringfuzz triage {root} --out {out}"));
-        } else if self.replayed.is_none() {
-            lines.push(format!(
-                "  search for other defects: run this command again, with --known {root} and a new --out"
-            ));
+        } else if let Some(budget) = self.used_budget() {
+            let longer = format_duration(budget.saturating_mul(2));
+            lines.push(format!("  search as long again: mulstringfuzz fuzz --resume {root} --budget {longer}"));
         }
         lines
+    }
+
+    /// The wall time that it was given, if nothing else has ended it.
+    fn used_budget(&self) -> Option<Duration> {
+        let stop = read_config(&self.root).ok()?.stop;
+        stop.budget.filter(|_| self.summary.stop_reason == StopReason::Budget.name() && stop.solver_budget.is_none())
     }
 }
 
 #[cfg(test)]
-mod tests {
-    use std::fs;
-    use std::path::Path;
-
-    use super::*;
-
-    fn summary() -> Summary {
-        serde_json::from_value(serde_json::json!({
-            "variant": "default", "seed": 1, "target": "t", "reference": "r", "evaluations": 63,
-            "evaluations_per_minute": 62.6, "generations": 1, "stop_reason": "budget", "population": 40,
-            "front_size": 1, "total_lines": null, "mean_lines": null, "mean_t_score": 1.5, "timeouts": 1, "defects": 1,
-            "candidates": 7, "refuted": 0, "mean_complexity": 12.0, "hypervolume": null, "invalid": 6, "killed": 3,
-            "wall_seconds": 60.2, "solver_core_seconds": 1.0, "total_core_seconds": 1.0, "solver_share": 0.961,
-        }))
-        .expect("a summary")
-    }
-
-    fn fuzzed(summary: &Summary, root: &Path, is_interrupted: bool) -> Fuzzed {
-        let (summary, root) = (summary.clone(), root.to_owned());
-        Fuzzed { summary, root, replayed: None, is_interrupted, failures: super::super::aftermath::Failures::default() }
-    }
-
-    fn text(summary: &Summary, is_interrupted: bool) -> String {
-        fuzzed(summary, Path::new("runs/first"), is_interrupted).text()
-    }
-
-    #[test]
-    fn a_run_says_what_came_out_where_it_is_and_what_to_do_next() {
-        let aftermath = Aftermath {
-            distinct_defects: Some(1),
-            untriaged_defects: Some(3),
-            triage: Some("triage/triage.md".into()),
-            wrong_answers: Some(2),
-            other_findings: Some(1),
-            alike_findings: Some(5),
-            unjudged_suspects: Some(4),
-            hunt: Some("hunt".into()),
-        };
-        insta::assert_snapshot!(text(&Summary { aftermath, internal_errors: 1, ..summary() }, false), @r"
-        tried 63 scripts in 60 s; stopped by: budget
-        final population of 40: 1 timeout, mean t-score 1.500, mean complexity 12.0
-        the target refuses 2 of 63 scripts
-        warning: the target was killed from outside on 3 of 63 scripts, so these have no result
-        1 internal error in mulstringfuzz, please report: runs/first/internal-errors
-
-        found 1 defect, a cause that makes t slow:
-        other scripts that seemed slow: 7 not confirmed so far
-        found 2 wrong answers, invalid models or crashes, see runs/first/hunt
-          not counted, in runs/first/hunt: 1 finding without a wrong result, 5 probable duplicates, 4 doubtful answers not checked
-
-        next:
-          read the list of defects: runs/first/triage/triage.md
-          see the results in a browser: mulstringfuzz report runs/first
-          search for other defects: run this command again, with --known runs/first and a new --out
-        ");
-    }
-
-    #[test]
-    fn a_run_without_defects_says_so_and_names_the_step_that_may_find_one() {
-        let of = |defects, candidates| text(&Summary { defects, candidates, ..summary() }, false);
-        assert!(
-            of(0, 5).contains("\nfound no defect") && of(0, 5).ends_with(" --out runs/first/triage\n"),
-            "{}",
-            of(0, 5)
-        );
-        assert!(!of(0, 0).contains("seemed slow") && !of(0, 0).contains("triage"), "{}", of(0, 0));
-        assert!(of(2, 0).contains("\nfound 2 defects, "), "{}", of(2, 0));
-    }
-
-    #[test]
-    fn a_run_that_was_interrupted_says_how_it_goes_on() {
-        insta::assert_snapshot!(text(&Summary { variant: "corpus".into(), ..summary() }, true), @r"
-        tried 63 scripts in 60 s; stopped by: budget
-        the target refuses 3 of 63 scripts
-        warning: the target was killed from outside on 3 of 63 scripts, so these have no result
-
-        found 1 defect, a cause that makes t slow:
-        other scripts that seemed slow: 7 not confirmed so far
-
-        next:
-          see the results in a browser: mulstringfuzz report runs/first
-          interrupted; resume with: mulstringfuzz fuzz --resume runs/first
-        ");
-    }
-
-    #[test]
-    fn each_distinct_defect_is_named_with_its_assertions_and_its_file() {
-        let root = tempfile::tempdir().expect("a folder");
-        let long = "c".repeat(60);
-        let instance = format!(
-            "(declare-fun a () String)\n(assert (= a \"b\"))\n(assert true)\n(assert (= a \"{long}\"))\n(assert false)\n(check-sat)\n"
-        );
-        let folder = root.path().join("defects/001");
-        fs::create_dir_all(&folder).expect("a folder");
-        let report =
-            r#"{"number":1,"cause":{"summary":"`str.at`","function":"f","joined":[{"because":"","certainty":"low"}]}}"#;
-        for (name, text) in [("instance.smt2", ""), ("reduced.smt2", &instance), ("report.json", report)] {
-            fs::write(folder.join(name), text).expect("a file");
-        }
-        let report = format!("      report: {}/report.md", folder.display());
-        assert_eq!(
-            fuzzed(&summary(), root.path(), false).each_defect(),
-            [
-                "  001 (assert (= a \"b\")) (assert true) …",
-                "      cause: `str.at`; stuck in f; seen in 1 script",
-                &report
-            ]
-        );
-    }
-}
+mod tests;

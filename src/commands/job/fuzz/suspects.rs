@@ -81,7 +81,7 @@ pub(super) fn judge_suspects(
     result?;
     let left = unjudged(root)?.len();
     if left > 0 && !interrupt.is_set() {
-        say!("hunt: {} not checked, because the budget was used up", counted(left, "potential soundness bug"));
+        say!("hunt: {} not checked, because the budget was used up", counted(left, "suspect answer"));
     }
     let failed = outcome.tally.internal_errors.len() - failures_before;
     if failed > 0 {

@@ -29,7 +29,7 @@ pub(crate) struct Suite {
     /// Runs, triages, hunts, folders of defects, scripts, or folders with any of these
     #[arg(value_name = "PATH", required = true)]
     paths: Vec<PathBuf>,
-    /// CPU time of each run [default: that of the defect's search; else 5s]
+    /// CPU time of each solver run [default: that of the defect's search; else 5s]
     #[arg(long, value_name = "TIME", value_parser = parse_duration)]
     limit: Option<Duration>,
     /// A file with more solver profiles

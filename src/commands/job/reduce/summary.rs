@@ -91,7 +91,7 @@ pub(super) fn described(summary: &Summary) -> String {
     let mut text = String::new();
     let mut say = |line: String| text.push_str(&line);
     say(format!(
-        "kept: {}\nbytes {} -> {}, complexity {} -> {}, {} left\n{} candidates ({} more were known), {} \
+        "kept: {}\nbytes {} -> {}, complexity {} -> {}, {} left\n{} attempts ({} more were known), {} \
          accepted; {} solver runs, {} of them slow, {:.1} s of CPU time\n",
         summary.kept,
         before.bytes,

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::THE_KNOWN;
 use crate::defects::explain::Location;
 use crate::defects::explain::variants::certain_logic;
 use crate::defects::matrix::Matrix;
@@ -96,12 +97,12 @@ pub(super) fn why_dropped(store: &Store, id: usize) -> Option<Reason> {
     let refusal = |id: usize| Some(store.entries[id].judged.as_ref()?.refusal()?.reason.to_string());
     Some(match (&store.entries[id].dismissed, store.grouping.cause_of(id)) {
         (Some(Dismissal::Answered), _) => Reason::Unfit("not slow at the whole limit".to_owned()),
-        (Some(Dismissal::Known(name)), _) => Reason::Unfit(format!("explained by the known pattern {name}")),
+        (Some(Dismissal::Known(name)), _) => Reason::Unfit(format!("explained by {THE_KNOWN} pattern {name}")),
         (Some(Dismissal::SameAs(name)), _) => Reason::SameAs(name.clone()),
         (Some(Dismissal::Unfit(why)), _) => Reason::Unfit(why.clone()),
         (Some(Dismissal::Internal(message)), _) => Reason::Internal(message.clone()),
         (None, Some(&Cause { known: Some(known), .. })) => {
-            Reason::Unfit(format!("the same defect as the known {}", store.entries[known].found.name))
+            Reason::Unfit(format!("the same defect as {THE_KNOWN} {}", store.entries[known].found.name))
         }
         (None, cause) => Reason::Unfit(match refusal(id) {
             Some(refusal) => refusal,
