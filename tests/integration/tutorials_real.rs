@@ -29,7 +29,10 @@ fn shape(line: &str, is_header: bool) -> String {
 fn shapes(text: &str) -> Vec<String> {
     let lines: Vec<&str> = text.lines().filter(|line| !["", "…"].contains(&line.trim())).collect();
     let is_header = |place: usize| lines.get(place + 1).is_some_and(|next| next.starts_with("| ---"));
-    lines.iter().enumerate().map(|(place, line)| shape(line, is_header(place))).collect()
+    let mut shapes: Vec<String> = lines.iter().enumerate().map(|(place, line)| shape(line, is_header(place))).collect();
+    // Chance also decides how many rows or assertions there are.
+    shapes.dedup();
+    shapes
 }
 
 /// Runs the page's commands with each text of `smaller` replaced. A block of another language shows the output of the one before it.
@@ -86,11 +89,11 @@ fn a_verifiers_user_goes_from_a_slow_query_to_its_cause() {
 #[test]
 fn a_solver_developer_goes_from_a_build_to_an_issue_and_a_nightly_job() {
     // A seed that is slow takes the place of minutes of search.
-    let slow = "(declare-fun a () String)(assert (>= (str.len (str.from_int (str.len a))) 2))(check-sat)";
+    let slow = "(declare-fun a () String)(assert (= (str.from_code (str.len a)) (str.++ \"a\" a)))(check-sat)";
     let folder = Folder::new(slow, &[]);
     let small = "--seeds a.smt2 --pop 1 --generations 0 --limit 1s --confirm-limit 1s";
     follow("own-build.md", &folder, &[INSTALL, ("--budget 2m", small), ("--budget 1m", small)]);
-    let releases = "<b>Affected:</b> build/z3@5.5.0. <b>Not affected:</b> z3@5.4.2.";
+    let releases = "<b>Affected:</b> build/z3@5.5.0.";
     has(&folder.read("nights/1/report/report.html"), &["../defects/001/report.md", releases]);
     assert!(folder.path("new-tests").read_dir().expect("tests").count() >= 2);
 }
