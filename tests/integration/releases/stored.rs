@@ -150,7 +150,8 @@ fn a_report_shows_every_run_and_defect() {
         let today = drawn(&left.printed_json("report paper"));
         assert!(drawn(&left.json("printed/report.json")).iter().all(|plot| today.contains(plot)), "{today:?}");
         let page = left.read("default/report/report.html");
-        assert!(page.contains("str.contains") && page.contains("stable"), "the defect, as its triage judged it");
+        let card = page.split("<article>").nth(1).expect("a defect");
+        assert!(card.contains("str.contains") && card.contains("times as fast"), "the defect, as its triage judged it");
     }
 }
 
