@@ -107,7 +107,7 @@ pub struct HuntArgs {
     /// Print the messages that count as a crash, in general and per solver, in the format of --lists
     #[arg(long, help_heading = OUTPUT)]
     pub print_lists: bool,
-    /// Exit with code 1 if a wrong answer, invalid model or crash is found
+    /// Exit with code 1 if there is any finding
     #[arg(long, help_heading = OUTPUT)]
     pub fail_on_defect: bool,
     /// Print the result as JSON
