@@ -13,6 +13,8 @@ use crate::report::study::{Arm, Run, Study};
 
 /// Places of the common grid.
 const GRID: u32 = 240;
+/// A curve that fills less than this share of a linear axis cannot be read.
+const LEAST_WIDTH: f64 = 0.1;
 
 /// Where the values are.
 #[derive(Clone, Copy)]
@@ -214,11 +216,27 @@ fn curves(study: &Study, quantity: &Quantity) -> Vec<Vec<Band>> {
     curves.iter().map(|arm| band(arm, &grid)).collect()
 }
 
+/// The title and scale of the horizontal axis, and what it adds to each place. StringFuzz can have a hundred times the
+/// generations of other searches. The axis is then logarithmic, and counts from 1 because it has no 0.
+fn horizontal(by_generation: bool, ends: &[f64]) -> (&'static str, Scale, f64) {
+    let last = ends.iter().copied().fold(0.0, f64::max);
+    if !by_generation {
+        (COST, Scale::linear_up_to([last]), 0.0)
+    } else if ends.iter().any(|end| end + 1.0 < LEAST_WIDTH * last) {
+        ("generation + 1 [count, logarithmic]", Scale::logarithmic([1.0, last + 1.0]), 1.0)
+    } else {
+        ("generation [count]", Scale::linear_up_to([last]), 0.0)
+    }
+}
+
 fn draw(study: &Study, quantity: &Quantity, curves: &[Vec<Band>]) -> Drawing {
-    let all = || curves.iter().flatten();
-    let x_title = if quantity.by_generation { "generation [count]" } else { COST };
-    let x = Axis::new(x_title, Scale::linear_up_to(all().map(|band| band.place)));
-    let values = all().flat_map(|band| [band.low, band.high]);
+    let ends: Vec<f64> = curves.iter().filter_map(|curve| curve.last()).map(|band| band.place).collect();
+    let (x_title, x_scale, offset) = horizontal(quantity.by_generation, &ends);
+    let x = Axis::new(x_title, x_scale);
+    let points = |curve: &[Band], of: fn(&Band) -> f64| -> Vec<(f64, f64)> {
+        steps(curve, of, quantity.by_generation).into_iter().map(|(place, value)| (place + offset, value)).collect()
+    };
+    let values = curves.iter().flatten().flat_map(|band| [band.low, band.high]);
     let y = Axis::new(
         quantity.axis,
         if quantity.from_zero { Scale::linear_from_zero(values) } else { Scale::linear(values) },
@@ -228,12 +246,12 @@ fn draw(study: &Study, quantity: &Quantity, curves: &[Vec<Band>]) -> Drawing {
     let size = if quantity.by_generation { WIDE } else { HALF };
     let chart = Chart::new(size, &x, &y, &legend);
     for (arm, curve) in drawn().filter(|(arm, _)| study.arms[*arm].runs.len() > 1) {
-        let upper = steps(curve, |band| band.high, quantity.by_generation);
-        let lower = steps(curve, |band| band.low, quantity.by_generation).into_iter().rev();
+        let upper = points(curve, |band| band.high);
+        let lower = points(curve, |band| band.low).into_iter().rev();
         chart.area(&upper.into_iter().chain(lower).collect::<Vec<_>>(), Ink::Series(arm), 0.16);
     }
     for (arm, curve) in drawn() {
-        chart.line(&steps(curve, |band| band.median, quantity.by_generation), arm_stroke(arm));
+        chart.line(&points(curve, |band| band.median), arm_stroke(arm));
     }
     chart.finish()
 }
@@ -265,6 +283,15 @@ fn data(study: &Study, curves: &[Vec<Band>]) -> Data {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_short_search_stays_readable_beside_one_with_many_generations() {
+        let (_, scale, offset) = horizontal(true, &[12.0, 1600.0]);
+        let [first, short, long] = [0.0, 12.0, 1600.0].map(|place| scale.share(place + offset));
+        assert!(first >= 0.0 && short - first > 0.3 && long <= 1.0, "{first} {short} {long}");
+        assert_eq!(horizontal(true, &[12.0, 60.0]), ("generation [count]", Scale::linear_up_to([60.0]), 0.0));
+        assert_eq!(horizontal(false, &[12.0, 1600.0]), (COST, Scale::linear_up_to([1600.0]), 0.0));
+    }
 
     #[test]
     fn each_defect_is_one_step() {
