@@ -146,8 +146,11 @@ fn children_and_fresh<'a>(size: u32, fresh_share: f64) -> Sources<'a> {
 fn diverse<'a>(config: &RunConfig) -> Preset<'a> {
     // Children of a slow script mostly show its defect again, and those of a quick one are slow less often than fresh scripts.
     let mut sources = children_and_fresh(config.population, 0.75);
-    if config.ladder && !is_of_stringfuzz(&config.generator) {
-        sources.extend([(&Smallest as &dyn ScriptSource, small_slots(config)), (&PROBES, MOST_PROBES)]);
+    if config.ladder {
+        if !is_of_stringfuzz(&config.generator) {
+            sources.push((&Smallest, small_slots(config)));
+        }
+        sources.push((&PROBES, MOST_PROBES));
     }
     // Most scripts are alone in their cells, so coverage would decide next to nothing.
     Preset { sources, feedbacks: vec![RUNTIME_DIFFERENCE, SIMPLICITY], scheduler: &Elites, ..paper(config) }
@@ -175,4 +178,19 @@ fn only(sources: Sources<'_>, size: u32) -> Preset<'_> {
 fn small_slots(config: &RunConfig) -> u32 {
     // No run has more, and a damaged number would make a generation without end.
     config.screening.map_or(0, |it| it.small_slots.min(config.population.saturating_mul(2)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_generator_of_stringfuzz_leaves_a_search_its_probes() {
+        for variant in ["diverse", "corpus", "work"] {
+            let options = toml::from_str(&format!("variant = '{variant}'\ngenerator = 'stringfuzz-regex'"));
+            let config = RunConfig::resolve(options.expect("valid options")).expect("a valid configuration");
+            let sources = of_variant(&config).sources;
+            assert!(sources.iter().any(|(source, _)| source.probing_share().is_some()), "{variant}");
+        }
+    }
 }
