@@ -37,7 +37,7 @@ pub struct SimilarityArgs {
     /// CPU time of each solver run
     #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration)]
     pub limit: Duration,
-    /// Scripts to run at once
+    /// Scripts to run at once; --diff and --names run one at a time
     #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>)]
     pub jobs: NonZeroUsize,
     /// Ignore the numbers in identifiers when comparing lines
