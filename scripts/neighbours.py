@@ -90,7 +90,7 @@ def neighbours(z3: str, scripts: list[Script], options: list[str], work: int) ->
         for index, script in enumerate(scripts):
             file.write_text(script.text)
             traced = ["trace=true", f"trace_file_name={folder}/{index}"]
-            output(z3, "smt.string_solver=z3str3", f"rlimit={work}", "-T:2", *traced, file)
+            output(z3, "smt.string_solver=z3str3", f"rlimit={work}", "-T:20", *traced, file)
         for one, other in unrelated_pairs(scripts):
             similarity = float(output(PROGRAM, "similarity", f"{folder}/{one}", f"{folder}/{other}", *options))
             table[one][other] = table[other][one] = similarity
