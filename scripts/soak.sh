@@ -6,8 +6,8 @@
 # plot of the memory are written beside the run's folder.
 #
 #   scripts/soak.sh [TIME [DIR [further options of `fuzz`]]]     default: 2h, and a new folder below runs/
-#   scripts/soak.sh --crowded [TIME [DIR [further options]]]     with four jobs per core: each script that was too slow then is
-#                                                                run again alone afterwards, and must be too slow again
+#   scripts/soak.sh --crowded [TIME [DIR [further options]]]     with four jobs per core: each candidate and each reduced
+#                                                                defect is run alone afterwards, and must be as slow again
 #   scripts/soak.sh --faults                                     instead: 200 kills at random moments, and a full disk and lost
 #                                                                rights at every write of a hunt, a triage and an experiment
 # MULSTRINGFUZZ names a program to use instead of the one that this script builds.
@@ -128,19 +128,31 @@ PYTHON
 
 if $crowded; then
     target=$(sed -n 's/^target = "\(.*\)"$/\1/p' "$folder/config.toml" | head -n 1)
-    mapfile -t scripts < <(find "$folder/candidates" "$folder/defects" -name instance.smt2 | sort)
+    mapfile -t scripts < <(find "$folder/candidates" "$folder/defects" -maxdepth 2 -name instance.smt2 -o -path '*/defects/*/reduced.smt2' | sort)
     if [ ${#scripts[@]} -eq 0 ]; then
         echo "soak.sh: no script was too slow, so none can be run again" >&2
         exit 1
     fi
-    "$program" matrix "${scripts[@]}" --solver "$target" --limit 500ms --jobs 1 --json >"$folder.alone.json"
+    "$program" matrix "${scripts[@]}" --solver "$target" --limit 1s --jobs 1 --json >"$folder.alone.json"
     python3 - "$folder.alone.json" <<'PYTHON' || failed=1
 """Every script that was too slow among many is too slow alone, or nearly: times of one script differ by some percent."""
 import json
 import sys
+from pathlib import Path
 
-rows = json.load(open(sys.argv[1]))["rows"]
-quick = [row["instance"] for row in rows if row["cells"][0]["verdict"] != "slow" and row["cells"][0]["seconds"] < 0.8 * 0.5]
+matrix = json.load(open(sys.argv[1]))
+
+
+def claimed(script):
+    """A defect's report claims the confirming limit. The ladder stops a candidate much earlier."""
+    if script.name == "reduced.smt2":
+        return matrix["limit_seconds"]
+    return json.loads(script.with_name("defect.json").read_text())["target_seconds"]
+
+
+rows = matrix["rows"]
+ended = {row["instance"]: row["cells"][0]["seconds"] for row in rows if row["cells"][0]["verdict"] != "slow"}
+quick = [script for script, seconds in ended.items() if seconds < 0.8 * claimed(Path(script))]
 print(f"too slow among many jobs: {len(rows)}; not so alone: {len(quick)} {' '.join(quick)}".rstrip())
 sys.exit(bool(quick))
 PYTHON
