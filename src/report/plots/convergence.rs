@@ -213,7 +213,14 @@ fn curves(study: &Study, quantity: &Quantity) -> Vec<Vec<Band>> {
         grid.sort_by(f64::total_cmp);
         grid.dedup();
     }
-    curves.iter().map(|arm| band(arm, &grid)).collect()
+    let bands = curves.iter().map(|arm| band(arm, &grid));
+    if quantity.by_generation { bands.map(until_a_run_ends).collect() } else { bands.collect() }
+}
+
+/// The runs with the slowest scripts have the fewest generations, so the median of the remaining runs would show a false decline.
+fn until_a_run_ends(bands: Vec<Band>) -> Vec<Band> {
+    let all = bands.first().map_or(0, |band| band.runs);
+    bands.into_iter().take_while(|band| band.runs == all).collect()
 }
 
 /// The title and scale of the horizontal axis, and what it adds to each place. StringFuzz can have a hundred times the
@@ -291,6 +298,14 @@ mod tests {
         assert!(first >= 0.0 && short - first > 0.3 && long <= 1.0, "{first} {short} {long}");
         assert_eq!(horizontal(true, &[12.0, 60.0]), ("generation [count]", Scale::linear_up_to([60.0]), 0.0));
         assert_eq!(horizontal(false, &[12.0, 1600.0]), (COST, Scale::linear_up_to([1600.0]), 0.0));
+    }
+
+    #[test]
+    fn the_median_does_not_fall_when_the_best_run_ends() {
+        let runs = [(1.0, 2.0), (3.0, 1.0), (3.0, 0.0)].map(|(end, score)| vec![(0.0, score), (end, score)]);
+        let bands = until_a_run_ends(band(&runs, &[0.0, 1.0, 2.0, 3.0]));
+        let line: Vec<_> = bands.iter().map(|band| (band.place, band.median)).collect();
+        assert_eq!(line, [(0.0, 1.0), (1.0, 1.0)]);
     }
 
     #[test]
