@@ -153,7 +153,8 @@ def claimed(script):
 rows = matrix["rows"]
 ended = {row["instance"]: row["cells"][0]["seconds"] for row in rows if row["cells"][0]["verdict"] != "slow"}
 quick = [script for script, seconds in ended.items() if seconds < 0.8 * claimed(Path(script))]
-print(f"too slow among many jobs: {len(rows)}; not so alone: {len(quick)} {' '.join(quick)}".rstrip())
+reduced = sum(row["instance"].endswith("/reduced.smt2") for row in rows)
+print(f"too slow among many jobs: {len(rows) - reduced} as found and {reduced} reduced; not so alone: {len(quick)} {' '.join(quick)}".rstrip())
 sys.exit(bool(quick))
 PYTHON
 fi
