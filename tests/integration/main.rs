@@ -72,3 +72,4 @@ mod tutorials_real;
 mod type_aware;
 mod verbs_alike;
 mod widening;
+mod written_real;

@@ -68,12 +68,12 @@ pub(crate) fn adapted(script: &Script, solver: &Solver) -> Option<Script> {
         return known;
     }
     let is_early_z3 =
-        solver.profile.family().starts_with("z3") && "4.8.8".parse().is_ok_and(|first: Version| solver.version < first);
+        solver.profile.family().starts_with("z3") && "4.8.9".parse().is_ok_and(|first: Version| solver.version < first);
     with_old_regexes(known.as_ref().unwrap_or(script), is_early_z3).or(known)
 }
 
 /// The script for solvers before SMT-LIB 2.6; `None` if it needs no change. A `re.loop` with reversed bounds is the empty
-/// language, but CVC4 1.6 reads it as its lower bound. Z3 before 4.8.8 has another name for the complement.
+/// language, but CVC4 1.6 reads it as its lower bound. Z3 before 4.8.9 has another name for the complement.
 pub(crate) fn with_old_regexes(script: &Script, is_early_z3: bool) -> Option<Script> {
     let is = |parts: Parts<'_>, name| matches!(parts.head, Head::Operator(op) if op.name() == name);
     let is_reversed = |parts: Parts<'_>| is(parts, "re.loop") && matches!(parts.words, [low, high] if low > high);
