@@ -36,7 +36,8 @@ if [ -z "$program" ]; then
     cargo build --release --locked
     program=${CARGO_TARGET_DIR:-target}/release/mulstringfuzz
 fi
-options=(--limit 500ms --observe-limit 250ms --confirm-limit 1s --no-triage --no-hunt "$@")
+confirm_limit=1s
+options=(--limit 500ms --observe-limit 250ms --confirm-limit "$confirm_limit" --no-triage --no-hunt "$@")
 if $crowded; then
     options+=(--jobs $((4 * $(nproc))))
 fi
@@ -133,7 +134,7 @@ if $crowded; then
         echo "soak.sh: no script was too slow, so none can be run again" >&2
         exit 1
     fi
-    "$program" matrix "${scripts[@]}" --solver "$target" --limit 1s --jobs 1 --json >"$folder.alone.json"
+    "$program" matrix "${scripts[@]}" --solver "$target" --limit "$confirm_limit" --jobs 1 --json >"$folder.alone.json"
     python3 - "$folder.alone.json" <<'PYTHON' || failed=1
 """Every script that was too slow among many is too slow alone, or nearly: times of one script differ by some percent."""
 import json

@@ -72,6 +72,13 @@ fn several_jobs_search_and_then_measure_each_missing_member_once() {
 }
 
 #[test]
+fn a_mistyped_folder_is_named_as_it_was_typed() {
+    let folder = Folder::new("", &[]);
+    has(&folder.ends(2, "experiment tables runs/tabel1-evening"), &["no folder or file runs/tabel1-evening,"]);
+    has(&folder.ends(2, "experiment tables table1"), &["runs/table1-workstation is not an experiment"]);
+}
+
+#[test]
 fn members_are_measured_at_once_and_an_interrupt_records_none_of_them() {
     let folder = finished(TINY);
     folder.write("out/experiment.toml", folder.read("out/experiment.toml").replace("200ms", "10h"));

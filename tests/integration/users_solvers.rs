@@ -90,7 +90,7 @@ fn z3_5_1_writes_traces_and_a_refused_trace_is_an_error() {
     let folder = Folder::new("(declare-const n Int)(assert (> (* n n) 9))(check-sat)", &["z3@5.1.0"]);
     folder.write("b.smt2", "(check-sat)");
     assert!(folder.json("similarity a.smt2 b.smt2 --target z3@5.1.0")["similarity"].as_f64().expect("a number") < 1.0);
-    has(&folder.ends(3, "similarity a.smt2 b.smt2 --target 'z3@5.1.0 nosuch=1'"), &["wrote no trace"]);
+    has(&folder.ends(3, "similarity a.smt2 b.smt2 --target 'z3@5.1.0 nosuch=1'"), &["a.smt2", "wrote no trace"]);
 }
 
 #[test]

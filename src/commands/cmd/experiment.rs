@@ -135,7 +135,14 @@ impl Which {
                 let usual = default_folder(spec, &self.scale);
                 let at_another_scale = || latest(|folder| default_folder(spec, &folder.plan.scale) == folder.root());
                 let is_unsaid = self.scale == DEFAULT_SCALE && !usual.exists();
-                is_unsaid.then(at_another_scale).flatten().unwrap_or(usual)
+                let root = is_unsaid.then(at_another_scale).flatten().unwrap_or(usual);
+                let is_known = root.exists() || spec.exists() || built_in::named(spec).is_some();
+                let (spec, names) = (spec.display(), built_in::names().join(", "));
+                anyhow::ensure!(
+                    is_known,
+                    "there is no folder or file {spec}, and no such built-in experiment ({names})"
+                );
+                root
             }
             (None, None) => latest(|_| true).with_context(|| {
                 let names = built_in::names().join(", ");

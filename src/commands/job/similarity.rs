@@ -215,7 +215,9 @@ fn traces_of_scripts(
     };
     let trace = |file: &Path, texts: Option<&mut LineTexts>| -> anyhow::Result<Trace> {
         let (script, _) = read_script(file)?;
-        let trace = observe.trace_and_texts(&script, &target, texts, interrupt)?;
+        let trace = observe
+            .trace_and_texts(&script, &target, texts, interrupt)
+            .with_context(|| format!("cannot trace {}", file.display()))?;
         trace.with_context(|| format!("{} cannot read {}", target.spec, file.display()))
     };
     if args.at_once && texts.is_none() {

@@ -57,7 +57,7 @@ pub(super) fn table(collected: &Collected<'_>) -> Result<Table, ExperimentError>
         note: format!(
             "Medians over the runs. Objectives (t-score, lines covered, negative complexity) are normalised to [0, \
              1] over the fronts of all arms. The distances are the mean between all members and the mean to the \
-             nearest member; larger values mean a wider spread. {}.",
+             nearest member; larger values mean a wider spread. The hypervolume is not normalised. {}.",
             collected.finished()
         ),
         headings: headings.map(str::to_owned).into(),
