@@ -3,7 +3,7 @@
 
 cargo-mutants builds the crate for each mutant, which takes days here. This script puts all mutants into one copy of the
 crate, each behind a switch (mutant schemata; Untch, Offutt and Harrold, 1993), and runs only the tests that reach the mutated
-function. A second call goes on with the mutants that are not caught yet. Needs cargo-mutants on the PATH.
+function. A second call goes on with the mutants that are not caught yet.
 """
 
 import argparse
@@ -28,7 +28,7 @@ WORK = TARGET / "mutants"
 COPY = WORK / "crate"
 MODULES = ["fuzzing/search", "solvers/evaluate", "solvers/coverage", "smt/semantics", "defects/known"]
 # Integration tests that need only the library. They become modules of its unit tests.
-INTEGRATION_TESTS = ["ground_terms", "coverage_equals_gcov", "evaluate_real"]
+INTEGRATION_TESTS = ["ground_terms", "coverage_equals_gcov", "evaluate_real", "written_real"]
 # A test that takes more CPU seconds than this without a mutant is not used.
 LONGEST_TEST = 3
 
@@ -106,7 +106,8 @@ def copy_project():
 
 def list_mutants(modules):
     files = [f"--file=src/{module}/**/*.rs" for module in modules]
-    listed = json.loads(subprocess.check_output(["cargo", "mutants", "--list", "--json", *files], cwd=COPY))
+    tool = subprocess.check_output([ROOT / "scripts/tool.sh", "cargo-mutants"], text=True).strip()
+    listed = json.loads(subprocess.check_output([tool, "mutants", "--list", "--json", *files], cwd=COPY))
     seen = collections.Counter()
     return [Mutant(number, each, seen) for number, each in enumerate(listed, 1)]
 
@@ -193,7 +194,7 @@ def run_test(program, test, cpu_seconds, **variables):
 
 def survey(program, test):
     """What a test costs without a mutant, and which functions it reaches; none if it fails or takes too long."""
-    if test.split("::")[0] in INTEGRATION_TESTS:
+    if test.startswith("integration::"):
         # The first run may build what later ones share.
         run_test(program, test, LONGEST_TEST)
     with tempfile.NamedTemporaryFile("r") as reached:
@@ -209,7 +210,7 @@ def try_function(program, mutants, state, budget):
 
     def rank(test):
         parts = test.split("::")
-        nearness = 2 if parts[0] in INTEGRATION_TESTS else len(os.path.commonprefix([parts, path]))
+        nearness = 2 if parts[0] == "integration" else len(os.path.commonprefix([parts, path]))
         return tests[test] / 6**nearness / (1 + 20 * catches[test])
 
     for mutant in mutants:
@@ -272,7 +273,7 @@ def report(mutants, verdicts):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("modules", nargs="*", default=MODULES, help=f"folders of src/ (default: {' '.join(MODULES)})")
-    parser.add_argument("--seconds", type=float, default=1, help="start no test on a mutant after this CPU time (default: 1)")
+    parser.add_argument("--seconds", type=float, default=5, help="start no test on a mutant after this CPU time (default: 5)")
     parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="tests at once (default: all cores)")
     parser.add_argument("--fresh", action="store_true", help="forget earlier calls; needed after changing code or a test")
     options = parser.parse_args()
