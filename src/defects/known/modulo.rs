@@ -133,6 +133,14 @@ mod tests {
             !self.is_distrusted.load(Ordering::Relaxed)
         }
 
+        fn is_milestone_due(&self) -> bool {
+            self.is_provisional()
+        }
+
+        fn unsat_core(&self, script: &Script, _: &Interrupt) -> Result<Vec<usize>, OracleError> {
+            Ok((0..script.commands.len()).collect())
+        }
+
         fn distrust(&self) {
             self.is_distrusted.store(true, Ordering::Relaxed);
         }
@@ -142,8 +150,15 @@ mod tests {
     fn it_is_as_provisional_as_its_property_and_passes_distrust_on() {
         let hasty = Hasty::default();
         let modulo = Modulo { property: &hasty, known: &[] };
-        assert!(modulo.is_provisional());
+        assert!(modulo.is_provisional() && modulo.is_milestone_due());
         modulo.distrust();
-        assert!(!modulo.is_provisional());
+        assert!(!modulo.is_provisional() && !modulo.is_milestone_due());
+    }
+
+    #[test]
+    fn it_has_the_unsat_core_of_its_property() {
+        let script = parse("(assert true)(assert false)", "test", &ParseOptions::default()).expect("a sound script");
+        let modulo = Modulo { property: &Hasty::default(), known: &[] };
+        assert_eq!(modulo.unsat_core(&script, &Interrupt::new()).expect("no solver"), [0, 1]);
     }
 }

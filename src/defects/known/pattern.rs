@@ -291,6 +291,8 @@ mod tests {
             !occurs("(str.++ a \"-\")") && !occurs("(str.++ (str.++ a \"-\") (str.++ a a))"),
             "fewer or more pieces"
         );
+        let five = pattern("(define-fun five ((s String)) String (str.++ s s s s s))");
+        assert!(five.occurs(&script("(assert (= a (str.++ a (str.++ a a a a))))")));
         let difference = pattern("(define-fun f ((n Int)) Int (- n 1 n))");
         assert!(!difference.occurs(&script("(assert (= 0 (- b (- 1 b))))")), "brackets matter to other operators");
     }

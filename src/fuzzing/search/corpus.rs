@@ -109,6 +109,31 @@ mod tests {
             corpus.offer(id, complexity, 0.0, blocks, |_| 1);
         }
         assert_eq!([0, 1, 2, 3].map(|id| corpus.contains(id)), [false, true, false, true]);
+        assert_eq!(corpus.size(), 2);
+    }
+
+    /// How many of 1,200 parents are this script.
+    fn offspring(corpus: &Corpus, id: u32) -> usize {
+        corpus.parents(1200, &mut rng_for(0, 0, 0)).into_iter().filter(|&it| it == id).count()
+    }
+
+    #[test]
+    fn a_script_that_loses_blocks_keeps_the_chance_of_its_other_blocks() {
+        let mut corpus = Corpus::default();
+        corpus.offer(0, 101, 0.0, &[1, 2, 3, 4], |_| 1);
+        corpus.offer(1, 100, 0.0, &[1, 2, 3], |_| 1);
+        assert!((260..370).contains(&offspring(&corpus, 0)), "{}", offspring(&corpus, 0));
+    }
+
+    #[test]
+    fn without_rare_blocks_an_older_script_has_fewer_offspring() {
+        let mut corpus = Corpus::default();
+        for id in [1000, 1000 + 8 * AGEING as u32] {
+            corpus.offer(id, 1, 0.0, &[id], |_| 1);
+            corpus.note_common(id, 1);
+        }
+        // Nine times the age gives a third of the chance.
+        assert!((250..350).contains(&offspring(&corpus, 1000)), "{}", offspring(&corpus, 1000));
     }
 
     #[test]
@@ -129,7 +154,7 @@ mod tests {
         let mut corpus = Corpus::default();
         corpus.offer(0, 1, 0.0, &[0], |_| 1);
         corpus.offer(1, 100, 0.0, &[1], |_| 1);
-        let of_large = corpus.parents(1100, &mut rng_for(0, 0, 0)).into_iter().filter(|&it| it == 1).count();
-        assert!((70..130).contains(&of_large), "{of_large}");
+        let of_large = offspring(&corpus, 1);
+        assert!((80..140).contains(&of_large), "{of_large}");
     }
 }

@@ -78,6 +78,7 @@ mod tests {
         let kept = |size| survivors(&[vec![0, 1, 2, 3], vec![4]], similarity, &[5, 6], &objectives, size);
         assert_eq!(kept(2), [0, 4]);
         assert_eq!(kept(4), [0, 3, 4, 6]);
+        assert_eq!(kept(5).len(), 5, "a niche that has no more scripts leaves its turn to the next");
         assert_eq!(kept(9).len(), 7);
     }
 }

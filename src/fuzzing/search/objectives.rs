@@ -56,4 +56,9 @@ mod tests {
         assert!(!a.dominates(Objectives([0.0, 0.0, -2.0])));
         assert!(!Objectives([0.0, 9.0, -9.0]).dominates(a));
     }
+
+    #[test]
+    fn the_first_objective_is_the_time() {
+        assert_eq!(Objectives([2.5, 7.0, -3.0]).time(), 2.5);
+    }
 }

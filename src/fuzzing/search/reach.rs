@@ -119,4 +119,14 @@ mod tests {
         reach.merge(&[10, 20], &code);
         assert_eq!((reach.reward(&[10, 20], &code), reach.counts()), (0.0, [2, 2, 1]));
     }
+
+    #[test]
+    fn a_block_is_rare_until_enough_scripts_have_reached_it() {
+        let code = CodeMap { functions: vec![10..20, 20..30], ..CodeMap::default() };
+        let mut reach = Reach::new(2);
+        reach.merge(&[11, 12], &code);
+        reach.merge(&[12], &code);
+        assert_eq!([10, 11, 12].map(|block| reach.is_rare(block)), [true, true, false]);
+        assert_eq!([10, 20].map(|function| reach.has_function(function)), [true, false]);
+    }
 }

@@ -217,4 +217,21 @@ mod tests {
         let ours = NAMES.into_iter().filter(|(variant, _)| variant.is_ours() && !variant.is_guided());
         assert_eq!(ours.map(|(_, name)| name).collect::<Vec<_>>(), ["swarm", "diverse", "fresh", "smallest"]);
     }
+
+    #[test]
+    fn an_ablation_of_work_lacks_only_its_own_objective() {
+        let objectives = |variant: Variant| (variant.follows_work(), variant.prefers_simple());
+        assert_eq!(objectives(Variant::Work), (true, true));
+        assert_eq!(objectives(Variant::WorkNoDifference), (false, true));
+        assert_eq!(objectives(Variant::WorkNoComplexity), (true, false));
+    }
+
+    #[test]
+    fn objectives_decide_nothing_in_a_search_without_nsga2() {
+        let others = NAMES.into_iter().filter(|(variant, _)| !variant.breeds_by_objectives());
+        assert_eq!(
+            others.map(|(_, name)| name).collect::<Vec<_>>(),
+            ["stringfuzz", "stringfuzz-runtime-difference", "random", "diverse", "corpus", "fresh", "smallest"]
+        );
+    }
 }

@@ -304,4 +304,12 @@ mod tests {
         assert!((1..FAR).contains(&extents[0].1), "{extents:?}");
         assert!(FAR + GAP / 2 < extents[1].1 && extents[1].1 < 2 * FAR, "{extents:?}");
     }
+
+    #[test]
+    fn the_environment_names_the_channels_own_descriptor() {
+        let channel = channel(MAGIC, REGISTERED, 0, [0, 0]);
+        let (variable, descriptor) = channel.environment();
+        let shared = std::fs::read(format!("/proc/self/fd/{descriptor}")).expect("an open descriptor");
+        assert!(variable == COUNTERS_VARIABLE && shared.starts_with(&MAGIC.to_le_bytes()));
+    }
 }

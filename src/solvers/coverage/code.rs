@@ -177,48 +177,4 @@ impl Text<'_> {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// The hash and the blocks of one function at this address.
-    fn disassembled(bytes: &[u8], address: u64) -> (u64, Vec<u32>) {
-        let is_instruction = vec![false; bytes.len()];
-        let mut text = Text { bytes, address, absolute: 0x40_0000..0x50_0000, is_instruction, blocks: Vec::new() };
-        (text.disassemble(&(address..address + bytes.len() as u64)), text.into_blocks())
-    }
-
-    #[test]
-    fn a_function_that_now_equals_another_one_is_changed_and_a_renamed_one_is_not() {
-        let code = |functions: [(&str, u64); 2]| {
-            let function = |(name, hash): (&str, u64)| Function { addresses: 0..1, hash, symbol: name.into() };
-            Code { blocks: Vec::new(), functions: functions.map(function).into() }
-        };
-        let (old, new) = (code([("f", 1), ("g", 2)]), code([("f", 2), ("renamed", 2)]));
-        assert_eq!(new.changed_from(&old).iter().map(|it| &it.symbol).collect::<Vec<_>>(), ["f"]);
-    }
-
-    #[test]
-    fn blocks_begin_only_where_instructions_do() {
-        // je +5; call; jmp into the call; ret
-        let bytes = [0x74, 5, 0xe8, 0, 0, 0, 0, 0xeb, 0xfa, 0xc3];
-        assert_eq!(disassembled(&bytes, 100).1, [100, 102, 107]);
-    }
-
-    #[test]
-    fn a_hash_ignores_addresses_but_not_other_constants() {
-        // mov eax, constant; mov edi, address; lea rsi, [rip + place]; call place; ret
-        let function = |constant, place| {
-            [
-                0xb8, constant, 0, 0, 0, 0xbf, place, 0, 0x40, 0, 0x48, 0x8d, 0x35, place, 0, 0, 0, 0xe8, place, 0, 0,
-                0, 0xc3,
-            ]
-        };
-        let [hash, moved, changed] = [(5, 1), (5, 2), (6, 1)].map(|(c, p)| disassembled(&function(c, p), p.into()).0);
-        assert!(hash == moved && hash != changed);
-    }
-
-    #[test]
-    fn a_file_without_code_is_refused_with_the_reason() {
-        assert_eq!(Code::read(b"#!/bin/sh").expect_err("a script").to_string(), "it is not x86-64 code");
-    }
-}
+mod tests;

@@ -97,4 +97,16 @@ mod tests {
             ["(:rlimit-count 7)", r#"(("resource::resourceUnitsUsed" 9))"#, ""].map(|it| work_in(&statistics(it)));
         assert_eq!(works, [Some(7), Some(9), None]);
     }
+
+    #[test]
+    fn only_much_work_gives_a_high_ratio() {
+        let ratio = |work| Behaviour { work, ..Behaviour::default() }.work_ratio();
+        assert_eq!([None, Some([100, 0]), Some([9800, 800])].map(ratio), [0.0, 1.5, 10.0]);
+    }
+
+    #[test]
+    fn the_similarity_of_blocks_is_twice_the_common_ones_over_all() {
+        let [one, other] = [vec![2], vec![1, 2, 3]].map(|blocks| Behaviour { blocks, ..Behaviour::default() });
+        assert_eq!((one.similarity_of_blocks(&other), other.similarity_of_blocks(&one)), (0.5, 0.5));
+    }
 }

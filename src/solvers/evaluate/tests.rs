@@ -5,7 +5,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::time::Duration;
 
-use super::individual::{Individual, IndividualId, Origin};
+use super::individual::{Individual, IndividualId, Origin, Timed};
 use super::written::undecided_operator;
 use super::{Evaluate, Evaluator, Fusion, Instrumented, Observe};
 use crate::smt::smtlib::parser::{ParseOptions, parse};
@@ -167,4 +167,29 @@ fn only_an_instrumented_target_has_counters_and_an_answer_beside_them() {
     assert_eq!((answered.answer, answered.counters), (Answer::Sat, Some(counters)));
     assert!(matches!(traces().counters(&script, &interrupt), Ok(None)));
     assert!(matches!(traces().answered(&script, &interrupt), Ok(None)));
+}
+
+#[test]
+fn a_refused_script_has_no_trace_and_the_error_quotes_the_solver() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let plain = solver(folder.path(), "plain", "echo '(error \"unknown sort\")'", "");
+    let error = traces().trace_and_texts(&script(""), &plain, None, &Interrupt::new()).expect_err("a refusal");
+    assert!(error.to_string().contains("unknown sort"), "{error}");
+}
+
+#[test]
+fn names_come_from_a_run_with_a_quarter_of_the_soft_limit() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let arguments = folder.path().join("arguments");
+    let plain = solver(folder.path(), "plain", &format!("echo \"$*\" >'{}'; echo sat", arguments.display()), "");
+    let observe = Observe { soft_limit: Some(400), ..traces() };
+    let observed = observe.names(&script(""), &plain, &Interrupt::new()).expect("it runs");
+    assert!(observed.trace.is_some_and(|names| !names.is_empty()));
+    assert_eq!(fs::read_to_string(arguments).expect("a file"), "limit=100 trace=9 instance.smt2\n");
+}
+
+#[test]
+fn tables_tell_a_skipped_run_from_one_that_ran() {
+    let answered = Timed { answer: Answer::Sat, ..Timed::skipped() };
+    assert_eq!([Timed::skipped().result(), answered.result()], ["skipped", "sat"]);
 }
