@@ -3,7 +3,7 @@
 
 cargo-mutants builds the crate for each mutant, which takes days here. This script puts all mutants into one copy of the
 crate, each behind a switch (mutant schemata; Untch, Offutt and Harrold, 1993), and runs only the tests that reach the mutated
-function. A second call goes on with the mutants that are not caught yet.
+function. A second call goes on with the mutants that are not caught yet. Run scripts/test.sh first: it installs the solvers.
 """
 
 import argparse
@@ -29,7 +29,7 @@ COPY = WORK / "crate"
 MODULES = ["fuzzing/search", "solvers/evaluate", "solvers/coverage", "smt/semantics", "defects/known"]
 # Integration tests that need only the library. They become modules of its unit tests.
 INTEGRATION_TESTS = ["ground_terms", "coverage_equals_gcov", "evaluate_real", "written_real"]
-# A test that takes more CPU seconds than this without a mutant is not used.
+# A test is not used if one of its processes takes more CPU seconds than this without a mutant.
 LONGEST_TEST = 3
 
 SWITCH = """
@@ -213,6 +213,9 @@ def try_function(program, mutants, state, budget):
         nearness = 2 if parts[0] == "integration" else len(os.path.commonprefix([parts, path]))
         return tests[test] / 6**nearness / (1 + 20 * catches[test])
 
+    def exit_code(test, number):
+        return run_test(program, test, 0.8 + 4 * tests[test], MUTANT=str(number))[0]
+
     for mutant in mutants:
         passed = state["passed"].setdefault(mutant.key, [])
         verdict, spent = "missed", 0
@@ -222,8 +225,8 @@ def try_function(program, mutants, state, budget):
             spent += tests[test]
             if test in passed:
                 continue
-            code, _ = run_test(program, test, 0.8 + 4 * tests[test], MUTANT=str(mutant.number))
-            if code != 0:
+            # A failure may be the machine's, so it counts only if it repeats, and only with the mutant.
+            if exit_code(test, mutant.number) and (code := exit_code(test, mutant.number)) and not exit_code(test, 0):
                 verdict = "timeout" if code == -signal.SIGXCPU else "caught"
                 catches[test] += 1
                 del state["passed"][mutant.key]

@@ -105,5 +105,5 @@ fn a_constant_is_an_address_only_within_a_program_at_a_fixed_place() {
 fn the_functions_of_a_compiled_library_have_their_names() {
     let library = std::fs::read(concat!(env!("OUT_DIR"), "/fork_server.so")).expect("built with the crate");
     let functions = Code::read(&library).expect("code").functions;
-    assert!(functions.iter().any(|it| !it.symbol.is_empty()), "{functions:?}");
+    assert!(functions.iter().any(|it| it.symbol == "read"), "{functions:?}");
 }
