@@ -2,7 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::declarations::{declaration_point, fresh_name, renamed_words, tidy, words_of};
+use super::declarations::{declaration_point, fresh_name, renamed_words, tidy, used_symbols, words_of};
 use crate::smt::smtlib::annotation::name_in;
 use crate::smt::smtlib::script::{Command, Definition, Script};
 use crate::smt::smtlib::symbol::Symbol;
@@ -171,17 +171,25 @@ pub(super) fn separate_bound_names(script: &mut Script) {
 /// The names of bound variables that a declared or defined symbol has too, sorted.
 fn clashing_names(script: &Script) -> Vec<Symbol> {
     let mut bound: FxHashSet<Symbol> = FxHashSet::default();
+    let mut own: Vec<Symbol> = Vec::new();
+    let mut pattern_heads: FxHashSet<Symbol> = FxHashSet::default();
     for index in 0..script.terms.len() as u32 {
         let parts = script.terms.parts(TermId(index));
         match parts.head {
+            // What a command declares as text, such as a datatype's selector, is known only by its uses.
+            Head::Constant(name) | Head::Function(name) => own.push(name),
             Head::Match => {
-                // A constructor in a pattern is no declared symbol.
-                bound.extend(parts.binders.iter().flat_map(|(pattern, _)| words_of(*pattern)).map(|(_, name)| name));
+                for &(pattern, _) in parts.binders {
+                    pattern_heads.extend(words_of(pattern).next().map(|(_, name)| name));
+                    bound.extend(words_of(pattern).map(|(_, name)| name));
+                }
             }
             _ => bound.extend(parts.binders.iter().map(|(name, _)| *name)),
         }
     }
-    let mut own: Vec<Symbol> = Vec::new();
+    let used = used_symbols(script);
+    // A pattern may begin with a constructor, which must keep its name.
+    own.retain(|name| used.contains(name) && !pattern_heads.contains(name));
     let mut define = |definition: &Definition| {
         own.push(definition.name);
         bound.extend(definition.parameters.iter().map(|(name, _)| *name));
@@ -282,6 +290,24 @@ mod tests {
         let text = normalised(text).expect("a seed");
         assert!(text.contains("(match l (((cons var1 t) (+ var1 1)) (var0 x)))"), "{text}");
         assert!(normalised(&text).is_ok());
+    }
+
+    #[test]
+    fn a_variable_hides_no_selector_and_constructors_keep_their_names() {
+        let list = "(declare-datatypes ((L 0)) (((nil) (cons (head Int) (tail L)))))(declare-const l L)";
+        for (term, expected) in [
+            ("(let ((head (head l))) head)", "(let ((var0 (head l))) var0)"),
+            ("(match l (((cons head t) head) (nil 0)))", "(match l (((cons var0 t) var0) (nil 0)))"),
+        ] {
+            let text = normalised(&format!("{list}(assert (= (head (cons 1 nil)) {term}))")).expect("a seed");
+            assert!(text.contains(expected), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_variable_hides_no_symbol_of_an_unknown_command() {
+        let text = normalised("(declare-thing x Int)(assert (let ((x 1) (y x)) (= x y)))").expect("a seed");
+        assert!(text.contains("(let ((var0 1) (y x)) (= var0 y))"), "{text}");
     }
 
     #[test]
