@@ -118,10 +118,14 @@ fi
 [ $# -gt 0 ] && [[ $1 != [0-9]* ]] && targets=("$1") && shift
 seconds=${1:-60}
 [ $# -gt 0 ] && shift
+# One target's finding does not end the others, but Ctrl-C does.
+trap 'exit 130' INT
+failed=()
 for target in "${targets[@]}"; do
     if [ "$seconds" = 0 ]; then
         run "$target" "$@"
     else
-        run "$target" "-max_total_time=$seconds" -print_final_stats=1 "$@" "$corpora/$target"
+        run "$target" "-max_total_time=$seconds" -print_final_stats=1 "$@" "$corpora/$target" || failed+=("$target")
     fi
 done
+[ ${#failed[@]} = 0 ] || { echo "fuzz.sh: these targets failed: ${failed[*]}; see fuzz/artifacts" >&2 && exit 1; }
