@@ -22,8 +22,8 @@ fn column(text: &str, name: &str) -> Vec<f64> {
 }
 
 #[test]
-fn nine_rows_with_the_papers_columns() {
-    // Whatever is missing is named here, not by nine failed runs.
+fn ten_rows_with_the_papers_columns() {
+    // Whatever is missing is named here, not by ten failed runs.
     solver("z3str3");
     solver("cvc4");
     built("z3str3-gcov@4.8.10");
@@ -50,7 +50,7 @@ fn nine_rows_with_the_papers_columns() {
         assert!(first.contains(title), "{title}: {first}");
     }
     let rows: Vec<&str> = first.lines().filter(|line| line.starts_with("| ")).skip(2).collect();
-    assert_eq!(rows.len(), 9, "{first}");
+    assert_eq!(rows.len(), 10, "{first}");
     for paper in ["(15,332.1)", "(22.88)", "(8.98)", "(13)"] {
         assert!(first.contains(paper), "the paper's {paper} stands beside ours: {first}");
     }
@@ -62,14 +62,14 @@ fn nine_rows_with_the_papers_columns() {
     let runs = read("runs.csv");
     assert!(column(&runs, "total_lines").iter().all(|&lines| lines > 10_000.0), "{runs}");
     let charged = column(&runs, "charged_seconds");
-    assert_eq!(charged.len(), 9, "{runs}");
+    assert_eq!(charged.len(), 10, "{runs}");
     for (row, seconds) in runs.lines().skip(1).zip(charged) {
         let arm = row.split(',').next().expect("an arm");
         let each = column(&read(&format!("../runs/{arm}/001/evaluations.csv")), "charged_seconds");
         let last = each.last().expect("an evaluation");
         // The thousandth is for the rounding of the sum.
         assert!(
-            seconds >= 3.0 && seconds - last < 3.001,
+            seconds >= 3.0 && each.iter().sum::<f64>() - last < 3.001,
             "only the last evaluation passes the budget: {arm}: {each:?}"
         );
     }

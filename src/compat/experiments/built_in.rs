@@ -7,16 +7,16 @@ use crate::experiments::{ExperimentError, Plan, Spec, built_in};
 
 /// The specification in `path` as it was released, if it is a built-in one that has changed since.
 pub(super) fn released_spec(path: &Path) -> Result<Option<Spec>, ExperimentError> {
-    let new_arm = match built_in::with_text_of(path) {
-        Some("table1") => Some("niches"),
-        Some("overnight") => Some("random"),
-        Some("figure5" | "figure6") => None,
+    let new_arms: &[&str] = match built_in::with_text_of(path) {
+        Some("table1") => &["niches", "niches-learn"],
+        Some("overnight") => &["random"],
+        Some("figure5" | "figure6") => &[],
         _ => return Ok(None),
     };
     let mut spec = Spec::read(path)?;
     (spec.census, spec.settings.generator) = (None, None);
-    spec.arm.retain(|arm| Some(arm.name.as_str()) != new_arm);
-    spec.title = spec.title.replace("Nine ways", "Eight ways");
+    spec.arm.retain(|arm| !new_arms.contains(&arm.name.as_str()));
+    spec.title = spec.title.replace("Ten ways", "Eight ways");
     Ok(Some(spec))
 }
 
