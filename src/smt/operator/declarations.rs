@@ -242,10 +242,8 @@ pub fn taken_names(script: &Script) -> FxHashSet<Symbol> {
             Command::Declare(declaration) => {
                 names.insert(declaration.name);
             }
-            Command::Define(definition) => {
-                names.insert(definition.name);
-            }
-            Command::DefineRecursive(list) => names.extend(list.iter().map(|each| each.name)),
+            Command::Define(definition) => names.extend(names_in(definition)),
+            Command::DefineRecursive(list) => names.extend(list.iter().flat_map(names_in)),
             _ => {}
         }
     }
@@ -253,8 +251,16 @@ pub fn taken_names(script: &Script) -> FxHashSet<Symbol> {
     for index in 0..script.terms.len() as u32 {
         let parts = script.terms.parts(TermId(index));
         names.extend(parts.binders.iter().map(|(name, _)| *name));
+        if parts.head == Head::Match {
+            names.extend(parts.binders.iter().flat_map(|(pattern, _)| words_of(*pattern)).map(|(_, name)| name));
+        }
     }
     names
+}
+
+/// The names of a definition and its parameters.
+fn names_in(definition: &Definition) -> impl Iterator<Item = Symbol> {
+    definition.parameters.iter().map(|(name, _)| *name).chain([definition.name])
 }
 
 /// Where new declarations and definitions go: before the first command that they could serve.

@@ -171,25 +171,30 @@ pub(super) fn separate_bound_names(script: &mut Script) {
 /// The names of bound variables that a declared or defined symbol has too, sorted.
 fn clashing_names(script: &Script) -> Vec<Symbol> {
     let mut bound: FxHashSet<Symbol> = FxHashSet::default();
-    let mut own: Vec<Symbol> = Vec::new();
-    let mut pattern_heads: FxHashSet<Symbol> = FxHashSet::default();
+    // What a command declares as text, such as a datatype's selector, is known only by its uses.
+    let mut uses: Vec<(Symbol, usize)> = Vec::new();
+    // A use with the name and the number of arguments of a pattern is of a constructor, which must keep its name.
+    let mut patterns: FxHashSet<(Symbol, usize)> = FxHashSet::default();
     for index in 0..script.terms.len() as u32 {
         let parts = script.terms.parts(TermId(index));
         match parts.head {
-            // What a command declares as text, such as a datatype's selector, is known only by its uses.
-            Head::Constant(name) | Head::Function(name) => own.push(name),
+            Head::Constant(name) | Head::Function(name) => uses.push((name, parts.arguments.len())),
             Head::Match => {
                 for &(pattern, _) in parts.binders {
-                    pattern_heads.extend(words_of(pattern).next().map(|(_, name)| name));
-                    bound.extend(words_of(pattern).map(|(_, name)| name));
+                    let words: Vec<Symbol> = words_of(pattern).map(|(_, name)| name).collect();
+                    if let [first, variables @ ..] = words.as_slice() {
+                        // A constructor that is passed as a function has no arguments.
+                        patterns.extend([(*first, variables.len()), (*first, 0)]);
+                    }
+                    bound.extend(words);
                 }
             }
             _ => bound.extend(parts.binders.iter().map(|(name, _)| *name)),
         }
     }
     let used = used_symbols(script);
-    // A pattern may begin with a constructor, which must keep its name.
-    own.retain(|name| used.contains(name) && !pattern_heads.contains(name));
+    uses.retain(|each| used.contains(&each.0) && !patterns.contains(each));
+    let mut own: Vec<Symbol> = uses.into_iter().map(|(name, _)| name).collect();
     let mut define = |definition: &Definition| {
         own.push(definition.name);
         bound.extend(definition.parameters.iter().map(|(name, _)| *name));
@@ -298,6 +303,8 @@ mod tests {
         for (term, expected) in [
             ("(let ((head (head l))) head)", "(let ((var0 (head l))) var0)"),
             ("(match l (((cons head t) head) (nil 0)))", "(match l (((cons var0 t) var0) (nil 0)))"),
+            ("(match l (((cons head var0) head) (nil 0)))", "(match l (((cons var1 var0) var1) (nil 0)))"),
+            ("(match l ((nil 0) (head 1)))", "(match l ((nil 0) (var0 1)))"),
         ] {
             let text = normalised(&format!("{list}(assert (= (head (cons 1 nil)) {term}))")).expect("a seed");
             assert!(text.contains(expected), "{text}");
@@ -308,6 +315,12 @@ mod tests {
     fn a_variable_hides_no_symbol_of_an_unknown_command() {
         let text = normalised("(declare-thing x Int)(assert (let ((x 1) (y x)) (= x y)))").expect("a seed");
         assert!(text.contains("(let ((var0 1) (y x)) (= var0 y))"), "{text}");
+    }
+
+    #[test]
+    fn a_renamed_parameter_differs_from_the_others() {
+        let text = "(declare-const x Int)(define-fun f ((x Int) (var0 Int)) Int x)(assert (= x (f 1 2)))";
+        assert!(normalised(text).expect("a seed").contains("((var1 Int) (var0 Int)) Int var1)"));
     }
 
     #[test]
